@@ -31,4 +31,9 @@ public interface InputFormat<K, V> {
 
     /** Names the format and its parameters. Client and tasks compare it, to make sure that they run the same plan. */
     String name();
+
+    /** Whether keys say only where a record stands in its file. Folding or joining by such keys is refused. */
+    default boolean keysArePositions() {
+        return false;
+    }
 }

@@ -28,4 +28,14 @@ public interface OutputFormat<K, V> {
     default boolean text() {
         return false;
     }
+
+    /**
+     * The format for values of this class. Called when the program is defined, so that a format with a schema can derive it.
+     *
+     * @param valueType Object if the program does not show it
+     * @throws io.rondo.api.IllegalPlan if such values cannot be written
+     */
+    default OutputFormat<K, V> forValues(Class<?> valueType) {
+        return this;
+    }
 }

@@ -61,4 +61,9 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
         return format.suffix()
                 + Compressions.named(compression).map(Compression::suffix).orElse("");
     }
+
+    @Override
+    public OutputFormat<K, V> forValues(Class<?> valueType) {
+        return new CompressedOutput<>(format.forValues(valueType), compression);
+    }
 }

@@ -33,7 +33,7 @@ public record AttemptId(String job, @Unsigned int stage, int task, int attempt) 
 
     /** The name within the job, for messages and files: {@code map-00003-0}. */
     public String name() {
-        return String.format(Locale.ROOT, "%s-%05d-%d", kind().name().toLowerCase(Locale.ROOT), task, attempt);
+        return String.format(Locale.ROOT, "%s-%05d-%d", StageKind.nameOf(stage), task, attempt);
     }
 
     /**

@@ -12,6 +12,10 @@ import java.util.Map;
  * A job as the client submits it. It contains no objects of user classes. {@code submission} is a unique id from the
  * client: the same id again is the same job. Splits and boundaries are in the job file in the store, since they may be
  * large.
+ *
+ * @param mapTasks of all map stages together; the job file has their splits in the order of the stages
+ * @param reduceTasks of all other stages together
+ * @param stages each after those that it reads or awaits
  */
 public record JobSubmission(
         String submission,
@@ -23,7 +27,28 @@ public record JobSubmission(
         int mapTasks,
         int reduceTasks,
         List<OutputTarget> outputs,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        List<StageSpec> stages) {
+    /** Submissions of earlier versions name no stages. */
+    public JobSubmission {
+        stages = stages.isEmpty() ? StageSpec.mapReduce(mapTasks, reduceTasks) : stages;
+    }
+
+    /** A job with one shuffle or none. */
+    public JobSubmission(
+            String submission,
+            String name,
+            String user,
+            ProgramCode code,
+            String fingerprint,
+            String jobFile,
+            int mapTasks,
+            int reduceTasks,
+            List<OutputTarget> outputs,
+            Map<String, String> settings) {
+        this(submission, name, user, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, List.of());
+    }
+
     /** Limit for a job's maps and for its reduces, since the master keeps each task in memory. */
     public static final int MAX_TASKS = 1_000_000;
 
@@ -38,7 +63,7 @@ public record JobSubmission(
     /** The same submission in the name of a person. */
     public JobSubmission by(String person) {
         return new JobSubmission(
-                submission, name, person, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings);
+                submission, name, person, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, stages);
     }
 
     /** How long a task may make no progress before it fails; zero for ever. */

@@ -74,13 +74,26 @@ public final class WorkerProtocol {
                     Report.Failed,
                     Report.FetchFailed,
                     Report.Progress,
-                    Report.MapOutputAccepted {
+                    Report.MapOutputAccepted,
+                    Report.Planned {
         AttemptId attempt();
 
-        /** A map is done, and its output is held here. The digest covers the records of all partitions. */
-        record MapDone(AttemptId attempt, int digest, Map<String, Long> counters) implements Report {}
+        /**
+         * A task that feeds other stages is done, and its map output is held here.
+         *
+         * @param digest covers the records of all partitions
+         * @param manifest as in {@link Prepared} if its stage writes to outputs too; else null
+         */
+        record MapDone(AttemptId attempt, int digest, Map<String, Long> counters, ChunkRef manifest) implements Report {
+            public MapDone(AttemptId attempt, int digest, Map<String, Long> counters) {
+                this(attempt, digest, counters, null);
+            }
+        }
 
-        /** A reduce or map-only attempt is prepared: its files are durable and listed in the manifest. */
+        /** A planning task is done. */
+        record Planned(AttemptId attempt, Choice choice) implements Report {}
+
+        /** A task that feeds no stage is prepared: its files are durable and listed in the manifest. */
         record Prepared(AttemptId attempt, ChunkRef manifest, Map<String, Long> counters) implements Report {}
 
         /** A step of an output on a foreign store is done. */
@@ -175,15 +188,27 @@ public final class WorkerProtocol {
     /**
      * @param known the version of the last reply, or less than 0
      * @param located the maps whose locations the caller knows, as {@link java.util.BitSet#toByteArray} encodes them
+     * @param stage whose map outputs or choice the caller wants
      */
-    public record LocateMaps(String job, long known, byte[] located) {}
+    public record LocateMaps(String job, long known, byte[] located, int stage) {
+        /** Asks for the first map stage. */
+        public LocateMaps(String job, long known, byte[] located) {
+            this(job, known, located, StageKind.MAP.stage());
+        }
+    }
 
     /**
      * The locations of map outputs that the caller does not know yet, as many as fit into a message.
      *
      * @param version for the next request; less than 0 if there are more locations already
+     * @param skipped whether a choice has left the stage without tasks
+     * @param choice of a planning stage that is done; else null
      */
-    public record MapLocations(long version, boolean jobOver, List<MapLocation> maps) {
+    public record MapLocations(long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice) {
+        public MapLocations(long version, boolean jobOver, List<MapLocation> maps) {
+            this(version, jobOver, maps, false, null);
+        }
+
         /** Whether the next request will be answered at once. */
         public boolean more() {
             return version < 0;

@@ -81,7 +81,7 @@ final class PollHandler {
     private static WorkerProtocol.Assignment assignment(AttemptId id) {
         return switch (id.kind()) {
             case MAP -> new WorkerProtocol.Assignment.RunMap(id);
-            case REDUCE -> new WorkerProtocol.Assignment.RunReduce(id);
+            case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id);
             case OUTPUT ->
                 new WorkerProtocol.Assignment.RunOutput(id, Job.outputOf(id.task()), Job.actionOf(id.task()));
         };
