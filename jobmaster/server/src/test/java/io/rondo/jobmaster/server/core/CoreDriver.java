@@ -192,7 +192,7 @@ final class CoreDriver {
         boolean mapOnly = core.job(attempt.job()).mapOnly();
         return switch (attempt.kind()) {
             case MAP -> mapOnly ? prepared(attempt) : done(attempt);
-            case REDUCE -> prepared(attempt);
+            case REDUCE, PLAN -> prepared(attempt);
             case OUTPUT -> new Report.OutputDone(attempt, "");
         };
     }
