@@ -77,7 +77,8 @@ final class TaskSlots {
     private long takenSlots(String job) {
         return maps()
                 + running.stream()
-                        .filter(id -> id.kind() == StageKind.REDUCE && !id.job().equals(job))
+                        .filter(id -> (id.kind() == StageKind.REDUCE || id.kind() == StageKind.PLAN)
+                                && !id.job().equals(job))
                         .count();
     }
 }

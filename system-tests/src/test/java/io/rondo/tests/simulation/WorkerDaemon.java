@@ -174,7 +174,8 @@ final class WorkerDaemon extends SimulatedDaemon {
             write(attempt, submission);
             return;
         }
-        JobCommand.LocateMaps locate = new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray());
+        JobCommand.LocateMaps locate =
+                new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), StageKind.MAP.stage());
         calls.call(TIMEOUT_MILLIS, master -> master.ask(locate)).whenComplete(watched((answer, failure) -> {
             if (failure == null && !((MapLocations) answer).jobOver()) {
                 fetch(attempt, ((MapLocations) answer).maps(), 0, fetched)

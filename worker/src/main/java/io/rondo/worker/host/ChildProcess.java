@@ -2,6 +2,7 @@ package io.rondo.worker.host;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -211,7 +212,10 @@ final class ChildProcess {
     /** The job's code can write any message. */
     private boolean isPlausible(Report report) {
         if (report instanceof Report.Prepared prepared) {
-            return prepared.manifest().id().writerId().equals("t" + job);
+            return isOwn(prepared.manifest());
+        }
+        if (report instanceof Report.MapDone done) {
+            return done.manifest() == null || isOwn(done.manifest());
         }
         if (report instanceof Report.FetchFailed failed && !failed.map().job().equals(job)) {
             return false;
@@ -219,6 +223,10 @@ final class ChildProcess {
         return report.isEnd()
                 || !(report instanceof Report.MapOutputAccepted)
                         && Wire.of(Report.class).encode(report).length <= MAX_INTERIM_BYTES;
+    }
+
+    private boolean isOwn(ChunkRef manifest) {
+        return manifest.id().writerId().equals("t" + job);
     }
 
     /** Completes the attempts that were in the process when it ended. */

@@ -211,7 +211,7 @@ final class JobHistory {
                 return;
             }
             try (Pages pages = new Pages(store.open(file.chunks()))) {
-                found.add(FinishedJob.status(pages.next()));
+                found.add(FinishedJob.status(pages.next()).withoutStages());
             } catch (RuntimeException e) { // a removed or damaged file must not hide the others
                 if (e instanceof RondoException failure && failure.kind() == ErrorKind.RETRYABLE) {
                     throw e;

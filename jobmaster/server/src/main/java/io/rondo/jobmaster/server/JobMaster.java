@@ -220,7 +220,7 @@ public final class JobMaster implements AutoCloseable {
                                 request.job(),
                                 () -> ask(
                                         caller,
-                                        new JobCommand.LocateMaps(request.job(), request.located()),
+                                        new JobCommand.LocateMaps(request.job(), request.located(), request.stage()),
                                         WorkerProtocol.MapLocations.class),
                                 maps -> maps.version() > request.known() || maps.more() || maps.jobOver()))
                 .on(

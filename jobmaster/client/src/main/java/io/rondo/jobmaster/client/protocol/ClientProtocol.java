@@ -118,7 +118,15 @@ public final class ClientProtocol {
         }
     }
 
-    /** {@code failure} is null unless the job failed or is failing; {@code counters} of a running job are those so far. */
+    /**
+     * The state and progress of a job.
+     *
+     * @param maps the sum over all map stages
+     * @param reduces the sum over all other stages
+     * @param failure null unless the job failed or is failing
+     * @param counters of a running job those so far
+     * @param stages in the order of the submission; empty in lists, and for jobs that ended under earlier versions
+     */
     public record JobStatus(
             String job,
             long version,
@@ -131,7 +139,42 @@ public final class ClientProtocol {
             StageProgress reduces,
             Failure failure,
             String note,
-            Map<String, Long> counters) {}
+            Map<String, Long> counters,
+            List<StageStatus> stages) {
+        /** A status that names no stages. */
+        public JobStatus(
+                String job,
+                long version,
+                String name,
+                String user,
+                JobState state,
+                long submitted,
+                long finished,
+                StageProgress maps,
+                StageProgress reduces,
+                Failure failure,
+                String note,
+                Map<String, Long> counters) {
+            this(
+                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters,
+                    List.of());
+        }
+
+        /** The form for lists: the stages of a thousand jobs may not fit into a message. */
+        public JobStatus withoutStages() {
+            return new JobStatus(
+                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters);
+        }
+    }
+
+    /**
+     * The progress of one stage.
+     *
+     * @param name as in the names of its attempts: {@code reduce2}
+     * @param steps see {@link StageSpec}
+     * @param skipped whether a {@link Choice} has left it without tasks
+     */
+    public record StageStatus(String name, String steps, StageProgress progress, boolean skipped) {}
 
     public record StageProgress(int tasks, int running, int done, double fraction) {}
 

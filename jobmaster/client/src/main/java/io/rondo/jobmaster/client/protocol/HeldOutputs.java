@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Outputs of a job's maps at a worker, with one bit for each: a list of a million ids does not fit into a message.
+ * Map outputs of a stage at a worker, with one bit for each: a list of a million ids does not fit into a message.
  *
  * @param attempt the number that the attempts have in common
  * @param maps the numbers of the tasks, as {@link BitSet#toByteArray} encodes them
  */
-public record HeldOutputs(String job, int attempt, byte[] maps) {
-    /** @param outputs ids of map attempts */
+public record HeldOutputs(String job, int attempt, byte[] maps, int stage) {
+    /** @param outputs ids of the attempts that made them */
     public static List<HeldOutputs> of(Collection<AttemptId> outputs) {
         Map<AttemptId, BitSet> tasks = new TreeMap<>();
         for (AttemptId id : outputs) {
@@ -22,7 +22,8 @@ public record HeldOutputs(String job, int attempt, byte[] maps) {
             tasks.computeIfAbsent(first, same -> new BitSet()).set(id.task());
         }
         List<HeldOutputs> held = new ArrayList<>();
-        tasks.forEach((first, maps) -> held.add(new HeldOutputs(first.job(), first.attempt(), maps.toByteArray())));
+        tasks.forEach((first, maps) ->
+                held.add(new HeldOutputs(first.job(), first.attempt(), maps.toByteArray(), first.stage())));
         return held;
     }
 }

@@ -1,8 +1,11 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.CounterLimits;
@@ -64,17 +67,18 @@ final class CommandRules {
     private static void check(Report report) {
         check(report.attempt());
         if (report instanceof Report.MapDone done) {
-            require(done.attempt().kind() == StageKind.MAP, done.attempt() + " is not a map");
+            require(isMapOrReduce(done.attempt()), done.attempt() + " leaves no map output");
+            require(done.manifest() == null || isValid(done.manifest()), done.attempt() + " has no valid manifest");
             check(done.counters());
         } else if (report instanceof Report.Prepared prepared) {
             require(
-                    prepared.manifest() != null
-                            && prepared.manifest().id() != null
-                            && prepared.manifest().id().writerId() != null
-                            && prepared.manifest().id().writerId().length() <= MAX_NAME,
+                    prepared.manifest() != null && isValid(prepared.manifest()),
                     report.attempt() + " is prepared without a manifest");
             check(prepared.counters());
-            require(prepared.attempt().kind() != StageKind.OUTPUT, prepared.attempt() + " cannot prepare files");
+            require(isMapOrReduce(prepared.attempt()), prepared.attempt() + " cannot prepare files");
+        } else if (report instanceof Report.Planned planned) {
+            require(planned.attempt().kind() == StageKind.PLAN, planned.attempt() + " is not a planning task");
+            require(isValid(planned.choice()), planned.attempt() + " has made no choice, or too large a one");
         } else if (report instanceof Report.OutputDone done) {
             require(done.attempt().kind() == StageKind.OUTPUT, done.attempt() + " is not commit work");
         } else if (report instanceof Report.Failed failed) {
@@ -83,7 +87,7 @@ final class CommandRules {
                     report.attempt() + " failed without a kind or a code");
         } else if (report instanceof Report.FetchFailed failed) {
             check(failed.map());
-            require(failed.map().kind() == StageKind.MAP, failed.map() + " is not a map");
+            require(isMapOrReduce(failed.map()), failed.map() + " leaves no map output");
             checkName(failed.from(), "the worker that should have an output");
         } else if (report instanceof Report.Progress progress) {
             require(
@@ -97,6 +101,23 @@ final class CommandRules {
 
     private static void check(Map<String, Long> counters) {
         require(CounterLimits.allow(counters.keySet()), "an attempt has too many counters, or too long names for them");
+    }
+
+    private static boolean isMapOrReduce(AttemptId id) {
+        return id.kind() == StageKind.MAP || id.kind() == StageKind.REDUCE;
+    }
+
+    private static boolean isValid(ChunkRef manifest) {
+        return manifest.id() != null
+                && manifest.id().writerId() != null
+                && manifest.id().writerId().length() <= MAX_NAME;
+    }
+
+    private static boolean isValid(Choice choice) {
+        return choice != null
+                && choice.content() != null
+                && choice.content().length <= Choice.MAX_BYTES
+                && choice.skipped().size() <= StageSpec.MAX_STAGES;
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -35,11 +35,19 @@ final class FailureAttribution {
         }
         if (record instanceof MapLost lost) {
             return lost.unfetched()
-                    ? new Verdict(List.of(job.maps().at(lost.task()).result().worker()), lost.time())
+                    ? new Verdict(
+                            List.of(job.tasks(lost.stage())
+                                    .at(lost.task())
+                                    .result()
+                                    .worker()),
+                            lost.time())
                     : Verdict.NONE;
         }
         if (record instanceof MapFinished finished) {
             return new Verdict(ofUserFailures(job, finished.attempt()), finished.time());
+        }
+        if (record instanceof JobRecord.Planned planned) {
+            return new Verdict(ofUserFailures(job, planned.attempt()), planned.time());
         }
         return record instanceof AttemptPrepared prepared
                 ? new Verdict(ofUserFailures(job, prepared.attempt()), prepared.time())

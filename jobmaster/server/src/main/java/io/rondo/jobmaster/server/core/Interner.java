@@ -29,7 +29,11 @@ final class Interner {
         }
         if (record instanceof MapFinished finished) {
             return new MapFinished(
-                    finished.attempt(), finished.digest(), counters(finished.counters()), finished.time());
+                    finished.attempt(),
+                    finished.digest(),
+                    counters(finished.counters()),
+                    finished.time(),
+                    finished.manifest());
         }
         if (record instanceof AttemptPrepared prepared) {
             return new AttemptPrepared(

@@ -9,10 +9,14 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobCommit.Outcome;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All that the master knows of a job, as one immutable value. {@link JobChanges} makes the next value.
@@ -22,7 +26,7 @@ import java.util.Map;
  * @param workerFailures failures for which a worker is at fault, by worker
  * @param takenFrom when the last output was taken over from a worker that is being drained, by worker
  * @param version grows when there is news for clients
- * @param mapsVersion grows when there is news for reduces
+ * @param mapsVersion grows when there is news for tasks that fetch
  */
 record Job(
         String id,
@@ -31,8 +35,7 @@ record Job(
         long submitted,
         CurrentState current,
         JobCommit commitment,
-        StageTasks maps,
-        StageTasks reduces,
+        JobStages stages,
         StageTasks outputTasks,
         Map<String, Integer> workerFailures,
         Map<String, Long> takenFrom,
@@ -50,8 +53,7 @@ record Job(
                 time,
                 CurrentState.first(time),
                 JobCommit.open(outputs),
-                StageTasks.of(submission.mapTasks()),
-                StageTasks.of(submission.reduceTasks()),
+                JobStages.of(submission.stages()),
                 StageTasks.of(firstTaskOf(outputs)),
                 Map.of(),
                 Map.of(),
@@ -67,8 +69,7 @@ record Job(
                 submitted,
                 next,
                 commitment,
-                maps,
-                reduces,
+                stages,
                 outputTasks,
                 workerFailures,
                 takenFrom,
@@ -84,8 +85,7 @@ record Job(
                 submitted,
                 current,
                 next,
-                maps,
-                reduces,
+                stages,
                 outputTasks,
                 workerFailures,
                 takenFrom,
@@ -94,6 +94,14 @@ record Job(
     }
 
     Job with(int stage, StageTasks next) {
+        return stage == StageKind.OUTPUT.stage() ? with(stages, next) : with(stages.with(stage, next));
+    }
+
+    Job with(JobStages next) {
+        return with(next, outputTasks);
+    }
+
+    private Job with(JobStages nextStages, StageTasks nextOutputTasks) {
         return new Job(
                 id,
                 number,
@@ -101,9 +109,8 @@ record Job(
                 submitted,
                 current,
                 commitment,
-                stage == StageKind.MAP.stage() ? next : maps,
-                stage == StageKind.REDUCE.stage() ? next : reduces,
-                stage == StageKind.OUTPUT.stage() ? next : outputTasks,
+                nextStages,
+                nextOutputTasks,
                 workerFailures,
                 takenFrom,
                 version,
@@ -118,8 +125,7 @@ record Job(
                 submitted,
                 current,
                 commitment,
-                maps,
-                reduces,
+                stages,
                 outputTasks,
                 nextWorkerFailures,
                 nextTakenFrom,
@@ -135,8 +141,7 @@ record Job(
                 submitted,
                 current,
                 commitment,
-                maps,
-                reduces,
+                stages,
                 outputTasks,
                 workerFailures,
                 takenFrom,
@@ -174,13 +179,27 @@ record Job(
         return OutputAction.values()[task % OutputAction.values().length];
     }
 
-    /** The tasks of each stage, by its number. */
-    List<StageTasks> stages() {
-        return List.of(maps, reduces, outputTasks);
+    StageGraph graph() {
+        return stages.graph();
     }
 
+    StageSchedule schedule() {
+        return stages.schedule();
+    }
+
+    /** The numbers of all stages, with that of the commit work last. */
+    int[] stageNumbers() {
+        return IntStream.concat(graph().all().stream().mapToInt(Stage::number), IntStream.of(StageKind.OUTPUT.stage()))
+                .toArray();
+    }
+
+    /** A stage that is skipped or does not exist has no tasks. */
     StageTasks tasks(int stage) {
-        return stages().get(stage);
+        return stage == StageKind.OUTPUT.stage() ? outputTasks : stages.tasks(stage);
+    }
+
+    StageTasks tasks(Stage stage) {
+        return stages.tasks(stage);
     }
 
     /** Null if there is no such task. */
@@ -197,7 +216,9 @@ record Job(
     /** The running attempts of all stages. */
     List<Attempt> running() {
         List<Attempt> all = new ArrayList<>();
-        stages().forEach(tasks -> all.addAll(running(tasks)));
+        for (int stage : stageNumbers()) {
+            all.addAll(running(tasks(stage)));
+        }
         return all;
     }
 
@@ -209,8 +230,10 @@ record Job(
         return all;
     }
 
-    boolean reducesRun() {
-        return reduces.count(Condition.RUNNING) > 0;
+    /** Whether tasks run that have started before their inputs are complete. */
+    boolean runsEarly() {
+        return schedule().all(Readiness.EARLY).stream()
+                .anyMatch(stage -> tasks(stage).count(Condition.RUNNING) > 0);
     }
 
     boolean undecided() {
@@ -234,21 +257,23 @@ record Job(
         return workerFailures.getOrDefault(worker, 0) >= TOO_MANY_FAILURES;
     }
 
-    /** Whether finished maps must be kept, and run again if they are lost. */
-    boolean needsMaps() {
-        return state() == JobState.RUNNING && !mapOnly() && !reducesDone();
+    boolean failsOnAny() {
+        return workerFailures.keySet().stream().anyMatch(this::failsOn);
     }
 
-    /** The tasks that write the outputs. */
-    StageTasks lastStage() {
-        return mapOnly() ? maps : reduces;
+    /** Whether the map outputs of a stage must be kept, and made again if they are lost. */
+    boolean needs(int stage) {
+        return state() == JobState.RUNNING && schedule().needs(stage);
     }
 
-    /** The manifests of the last stage's chosen attempts. */
+    /** The stages for which {@link #needs} holds. */
+    List<Stage> needed() {
+        return state() == JobState.RUNNING ? schedule().needed() : List.of();
+    }
+
+    /** The manifests of the finished tasks of all stages that write. */
     List<ChunkRef> manifests() {
-        List<ChunkRef> all = new ArrayList<>();
-        lastStage().tasks(Condition.DONE).forEach(task -> all.add(task.manifest()));
-        return all;
+        return stages.manifests(0, Integer.MAX_VALUE).manifests();
     }
 
     /** Whether commit work on this output is under way. */
@@ -259,10 +284,6 @@ record Job(
             }
         }
         return false;
-    }
-
-    boolean mapOnly() {
-        return reduces.size() == 0;
     }
 
     boolean inStore(int output) {
@@ -289,21 +310,18 @@ record Job(
         return !hasStep || store().compareTo(step) >= 0;
     }
 
-    boolean mapsDone() {
-        return maps.allDone();
-    }
-
-    boolean reducesDone() {
-        return reduces.allDone();
-    }
-
     /** Whether a task that has failed may be retried now. */
     boolean mayTryAgain(long now) {
-        for (StageTasks tasks : stages()) {
-            for (Task task : tasks.tasks(Condition.IDLE_AFTER_FAILURE)) {
-                if (task.readyFor(now) >= 0) {
-                    return true;
-                }
+        return mayTryAgain(outputTasks, now)
+                || Stream.of(Readiness.READY, Readiness.EARLY)
+                        .flatMap(readiness -> schedule().all(readiness).stream())
+                        .anyMatch(stage -> mayTryAgain(tasks(stage), now));
+    }
+
+    private static boolean mayTryAgain(StageTasks tasks, long now) {
+        for (Task task : tasks.tasks(Condition.IDLE_AFTER_FAILURE)) {
+            if (task.readyFor(now) >= 0) {
+                return true;
             }
         }
         return false;
@@ -311,6 +329,6 @@ record Job(
 
     /** The sums of the counters of finished tasks. */
     CompactCounters counters() {
-        return maps.counters().plus(reduces.counters(), 1);
+        return stages.counters();
     }
 }

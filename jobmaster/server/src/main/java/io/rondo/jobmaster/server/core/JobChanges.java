@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobCommit.Outcome;
@@ -15,6 +16,7 @@ import io.rondo.jobmaster.server.core.JobRecord.MapMoved;
 import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
+import io.rondo.jobmaster.server.core.JobRecord.Planned;
 import io.rondo.jobmaster.server.core.JobRecord.StateChanged;
 import io.rondo.jobmaster.server.core.JobRecord.StoreStepDone;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
@@ -31,11 +33,13 @@ final class JobChanges {
      */
     static Job after(Job job, JobRecord record) {
         Job next = change(job, record);
-        boolean moreMaps = progress(job.maps(), next.maps());
-        boolean mapsChanged = moreMaps || record instanceof MapLost || record instanceof MapMoved;
-        boolean statusChanged = moreMaps
-                || progress(job.reduces(), next.reduces())
-                || !next.current().equals(job.current());
+        AttemptId task = task(record);
+        boolean progress = task != null && progress(job.tasks(task.stage()), next.tasks(task.stage()));
+        boolean mapsChanged = progress && record instanceof MapFinished
+                || record instanceof Planned
+                || record instanceof MapLost
+                || record instanceof MapMoved;
+        boolean statusChanged = progress || !next.current().equals(job.current());
         return mapsChanged || statusChanged
                 ? next.versions(job.version() + (statusChanged ? 1 : 0), job.mapsVersion() + (mapsChanged ? 1 : 0))
                 : next;
@@ -80,9 +84,14 @@ final class JobChanges {
             return assigned(job, assigned);
         }
         if (record instanceof MapFinished finished) {
-            require(finished.attempt().kind() == StageKind.MAP, finished.attempt() + " is not a map");
+            require(
+                    job.graph().leavesOutputs(finished.attempt().stage()),
+                    finished.attempt() + " leaves no map output");
             Job next = succeeded(job, finished.attempt(), finished.time());
-            return withResult(next, finished.attempt(), finished.digest(), null, finished.counters());
+            return withResult(next, finished.attempt(), finished.digest(), finished.manifest(), finished.counters());
+        }
+        if (record instanceof Planned planned) {
+            return planned(job, planned);
         }
         if (record instanceof AttemptPrepared prepared) {
             require(prepared.attempt().kind() != StageKind.OUTPUT, prepared.attempt() + " runs no user code");
@@ -97,9 +106,7 @@ final class JobChanges {
             return with(job, ended.attempt(), task);
         }
         if (record instanceof MapLost lost) {
-            return job.with(
-                    StageKind.MAP.stage(),
-                    job.maps().with(lost.task(), finishedMap(job, lost.task()).outputLost(lost.reason())));
+            return with(job, task(lost), withOutput(job, task(lost)).outputLost(lost.reason()));
         }
         if (record instanceof MapMoved moved) {
             return moved(job, moved);
@@ -118,15 +125,16 @@ final class JobChanges {
         if (record instanceof AttemptPrepared prepared) {
             return prepared.attempt();
         }
+        if (record instanceof Planned planned) {
+            return planned.attempt();
+        }
         if (record instanceof AttemptEnded ended) {
             return ended.attempt();
         }
         if (record instanceof MapLost lost) {
-            return new AttemptId(lost.job(), StageKind.MAP.stage(), lost.task(), 0);
+            return new AttemptId(lost.job(), lost.stage(), lost.task(), 0);
         }
-        return record instanceof MapMoved moved
-                ? new AttemptId(moved.job(), StageKind.MAP.stage(), moved.task(), 0)
-                : null;
+        return record instanceof MapMoved moved ? new AttemptId(moved.job(), moved.stage(), moved.task(), 0) : null;
     }
 
     private static Job assigned(Job job, Assigned assigned) {
@@ -148,7 +156,22 @@ final class JobChanges {
 
     private static Job withResult(
             Job job, AttemptId id, Integer digest, ChunkRef manifest, Map<String, Long> counters) {
-        return with(job, id, task(job, id).withResult(digest, manifest, counters));
+        Task task = task(job, id);
+        Job counted = job.with(job.stages().withCounters(task.counters(), counters));
+        return with(counted, id, task.withResult(digest, manifest, counters));
+    }
+
+    private static Job planned(Job job, Planned planned) {
+        AttemptId id = planned.attempt();
+        Choice choice = planned.choice();
+        require(
+                id.kind() == StageKind.PLAN
+                        && choice != null
+                        && choice.content() != null
+                        && job.graph().allows(id.stage(), choice),
+                id + " cannot make this choice");
+        Job next = succeeded(job, id, planned.time());
+        return next.with(next.stages().withChoice(id.stage(), choice));
     }
 
     private static Job outputStepDone(Job job, OutputStepDone done) {
@@ -176,13 +199,13 @@ final class JobChanges {
 
     /** Another worker holds a map's output from now on. */
     private static Job moved(Job job, MapMoved moved) {
-        Task map = finishedMap(job, moved.task());
+        Task map = withOutput(job, task(moved));
         Map<String, Long> takenFrom = new HashMap<>(job.takenFrom());
         takenFrom.merge(map.result().worker(), moved.time(), Math::max);
-        return job.with(job.workerFailures(), Map.copyOf(takenFrom))
-                .with(
-                        StageKind.MAP.stage(),
-                        job.maps().with(moved.task(), map.heldBy(moved.worker(), moved.sequence())));
+        return with(
+                job.with(job.workerFailures(), Map.copyOf(takenFrom)),
+                task(moved),
+                map.heldBy(moved.worker(), moved.sequence()));
     }
 
     private static Job with(Job job, AttemptId id, Task task) {
@@ -201,10 +224,10 @@ final class JobChanges {
         return attempt;
     }
 
-    private static Task finishedMap(Job job, int index) {
-        Task map = job.maps().find(index);
-        require(map != null && map.done(), "map " + index + " is not done");
-        return map;
+    private static Task withOutput(Job job, AttemptId id) {
+        Task task = task(job, id);
+        require(task.done() && job.graph().leavesOutputs(id.stage()), "the task of " + id + " has no map output");
+        return task;
     }
 
     /** Throws an IllegalArgumentException unless a record fits the state. */

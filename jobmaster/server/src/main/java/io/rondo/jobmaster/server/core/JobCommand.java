@@ -66,7 +66,7 @@ public sealed interface JobCommand {
      */
     record AskStoreJob(JobEffect.OnStore effect) implements JobCommand {}
 
-    /** Asks for the manifests of the chosen attempts of a job's last stage, from this task on. */
+    /** Asks for the manifests of a job's finished tasks, from this task on. */
     record ListManifests(String job, int from) implements JobCommand {}
 
     /** Removes what is left of a job that was set aside, on a user's request. */
@@ -88,5 +88,5 @@ public sealed interface JobCommand {
 
     record Describe(String job) implements JobCommand {}
 
-    record LocateMaps(String job, byte[] located) implements JobCommand {}
+    record LocateMaps(String job, byte[] located, int stage) implements JobCommand {}
 }

@@ -39,8 +39,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final Workers workers = new Workers();
     private final WorkerExpiry expiry;
     private final PollHandler polls;
-    private final JobLifecycle lifecycle = new JobLifecycle(workers);
     private final LiveProgress live = new LiveProgress();
+    private final JobLifecycle lifecycle = new JobLifecycle(workers, live);
     private final Stragglers stragglers = new Stragglers(live);
     private final JobQueries queries;
     private final Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers;
@@ -75,10 +75,10 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         return wakeups.with(handlers.handle(command, now));
     }
 
-    /** A map of a job without reduces ends with prepared files. */
+    /** A map that feeds no stage ends with prepared files. */
     private static boolean endsMap(Report report) {
-        return report instanceof Report.MapDone
-                || report instanceof Report.Prepared && report.attempt().kind() == StageKind.MAP;
+        return (report instanceof Report.MapDone || report instanceof Report.Prepared)
+                && report.attempt().kind() == StageKind.MAP;
     }
 
     private Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers() {
@@ -136,7 +136,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     private Object locations(JobCommand.LocateMaps locate) {
-        return queries.locations(queries.job(locate.job()), BitSet.valueOf(locate.located()));
+        return queries.locations(queries.job(locate.job()), locate.stage(), BitSet.valueOf(locate.located()));
     }
 
     private CommandResult<JobRecord, JobEffect> splitsKnown(JobCommand.SplitsKnown known) {

@@ -29,9 +29,11 @@ import java.util.List;
  */
 final class JobLifecycle {
     private final Workers workers;
+    private final LiveProgress live;
 
-    JobLifecycle(Workers workers) {
+    JobLifecycle(Workers workers, LiveProgress live) {
         this.workers = workers;
+        this.live = live;
     }
 
     CommandResult<JobRecord, JobEffect> advance(Job job, long now) {
@@ -40,12 +42,21 @@ final class JobLifecycle {
         }
         return switch (job.state()) {
             case RESERVING -> job.allAt(OutputStep.RESERVED) ? move(job, JobState.RUNNING, now) : await(job);
-            case RUNNING -> job.mapsDone() && job.reducesDone() ? move(job, JobState.PREPARING, now) : unchanged();
+            case RUNNING -> running(job, now);
             case PREPARING -> job.allAt(OutputStep.PREPARED) ? move(job, JobState.COMMITTING, now) : await(job);
             case COMMITTING -> committing(job, now);
             case ABORTING -> aborting(job, now);
             case SUCCEEDED, FAILED, KILLED -> unchanged();
         };
+    }
+
+    /** No attempt runs when the commit begins, so manifests and counters do not change during it. */
+    private CommandResult<JobRecord, JobEffect> running(Job job, long now) {
+        List<JobRecord> cancelled = Preemption.of(job, live, now);
+        if (!cancelled.isEmpty()) {
+            return changed(cancelled);
+        }
+        return job.schedule().allSettled() ? move(job, JobState.PREPARING, now) : unchanged();
     }
 
     /** Enters a state, and starts the store's work for it. */

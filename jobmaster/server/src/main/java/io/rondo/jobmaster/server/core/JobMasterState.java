@@ -248,12 +248,23 @@ final class JobMasterState {
         return atWorkers;
     }
 
-    /** The finished maps of a job whose needed outputs these workers hold. Searched for as far as they are used. */
-    Stream<Attempt> outputsAt(Set<String> workers, Job job) {
+    /** The stages of all jobs whose map outputs are needed. */
+    Stream<StageOf> neededStages() {
+        List<StageOf> all = new ArrayList<>();
+        active().forEach(job -> job.needed().forEach(stage -> all.add(new StageOf(job.id(), stage.number()))));
+        return all.stream();
+    }
+
+    StageTasks tasks(StageOf stage) {
+        return job(stage.job()).tasks(stage.number());
+    }
+
+    /** The attempts of a stage whose map outputs these workers hold. Searched for as far as they are used. */
+    Stream<Attempt> outputsAt(Set<String> workers, StageOf stage) {
         int count = workers.stream()
-                .mapToInt(worker -> atWorkers.outputs(worker, job))
+                .mapToInt(worker -> atWorkers.outputs(worker, stage))
                 .sum();
-        return StreamSupport.stream(job.maps().tasks(Condition.DONE).spliterator(), false)
+        return StreamSupport.stream(tasks(stage).tasks(Condition.DONE).spliterator(), false)
                 .map(Task::result)
                 .filter(result -> workers.contains(result.worker()))
                 .limit(count);

@@ -26,13 +26,18 @@ final class JobMemory {
     /** What a task with one attempt, the engine's counters and a manifest takes at most. */
     private static final long MAX_PLAIN_TASK_BYTES = 400;
 
-    /** A job without tasks and text. */
-    private static final long JOB_BYTES = 4_000;
+    /** A job without stages and text. */
+    private static final long JOB_BYTES = 3_000;
+
+    private static final long STAGE_BYTES = 400;
+
+    /** An entry in the lists of stages that a stage reads and awaits. */
+    private static final long EDGE_BYTES = 40;
 
     private final long heapBytes;
 
-    /** The bytes of submissions' texts by job, since each tick needs them. */
-    private final Map<String, Long> texts = new HashMap<>();
+    /** The bytes of submissions by job, since each tick needs them. */
+    private final Map<String, Long> submissions = new HashMap<>();
 
     /** @param heapBytes the most memory that the master can use */
     JobMemory(long heapBytes) {
@@ -46,7 +51,7 @@ final class JobMemory {
      * @param active the unfinished jobs
      */
     void requireRoom(Collection<Job> active, JobSubmission next) {
-        long bytes = JOB_BYTES + SubmissionRules.textBytes(next) + TASK_BYTES * tasks(next);
+        long bytes = JOB_BYTES + ofSubmission(next) + TASK_BYTES * tasks(next);
         if (bytes > heapBytes / 4 * 3) {
             throw RondoException.user(
                     "job-too-large",
@@ -94,7 +99,7 @@ final class JobMemory {
 
     /** Called when a job has left the memory. */
     void forget(String job) {
-        texts.remove(job);
+        submissions.remove(job);
     }
 
     /** While a large job ends, giving up small ones would free next to nothing. */
@@ -130,14 +135,23 @@ final class JobMemory {
     }
 
     private long withoutTasks(Job job) {
-        return JOB_BYTES + texts.computeIfAbsent(job.id(), id -> SubmissionRules.textBytes(job.submission()));
+        return JOB_BYTES + submissions.computeIfAbsent(job.id(), id -> ofSubmission(job.submission()));
     }
 
     private static long ofTasks(Job job) {
-        return job.maps().bytes() + job.reduces().bytes() + job.outputTasks().bytes();
+        return job.stages().bytes() + job.outputTasks().bytes();
     }
 
     private static long tasks(JobSubmission job) {
         return (long) job.mapTasks() + job.reduceTasks();
+    }
+
+    private static long ofSubmission(JobSubmission job) {
+        return SubmissionRules.textBytes(job)
+                + job.stages().stream()
+                        .mapToLong(stage -> STAGE_BYTES
+                                + EDGE_BYTES
+                                        * (stage.reads().size() + stage.awaits().size()))
+                        .sum();
     }
 }

@@ -2,20 +2,18 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -85,6 +83,7 @@ final class JobQueries {
     }
 
     JobStatus status(Job job) {
+        JobProgress progress = new JobProgress(job, live.fractions(job));
         return new JobStatus(
                 job.id(),
                 firstVersion + job.version(),
@@ -93,22 +92,12 @@ final class JobQueries {
                 job.state(),
                 job.submitted(),
                 job.current().finished(),
-                progress(job.maps(), live.fractions(job, StageKind.MAP.stage())),
-                progress(job.reduces(), live.fractions(job, StageKind.REDUCE.stage())),
+                progress.maps(),
+                progress.reduces(),
                 job.state() == JobState.SUCCEEDED ? null : job.failure(),
                 job.current().note(),
-                live.counters(job));
-    }
-
-    /** @param running the sum of the progress of running tasks */
-    private static StageProgress progress(StageTasks tasks, double running) {
-        int all = tasks.size();
-        int done = tasks.count(Condition.DONE);
-        return new StageProgress(
-                all,
-                all - done - tasks.count(Condition.IDLE),
-                done,
-                all == 0 ? 1 : Math.min(1, (done + running) / all));
+                live.counters(job),
+                progress.stages());
     }
 
     /** The newest jobs with a lower number than {@code before}. */
@@ -119,7 +108,7 @@ final class JobQueries {
                         .filter(job -> job.number() < before)
                         .sorted(Comparator.comparingLong(Job::number).reversed())
                         .limit(shown)
-                        .map(this::status)
+                        .map(job -> status(job).withoutStages())
                         .toList(),
                 state.setAside().values().stream()
                         .limit(shown)
@@ -163,8 +152,8 @@ final class JobQueries {
 
     JobDetails details(Job job) {
         AttemptListing attempts = new AttemptListing();
-        for (StageTasks tasks : job.stages()) {
-            tasks.tasks(Condition.TRIED).forEach(attempts::add);
+        for (int stage : job.stageNumbers()) {
+            job.tasks(stage).tasks(Condition.TRIED).forEach(attempts::add);
         }
         return attempts.with(status(job), job.submission());
     }
@@ -194,23 +183,21 @@ final class JobQueries {
 
     /** @param from the first task whose manifest is wanted */
     Manifests manifests(Job job, int from) {
-        StageTasks tasks = job.lastStage();
-        List<ChunkRef> found = new ArrayList<>();
-        int task = tasks.next(Condition.DONE, from);
-        while (task >= 0 && found.size() < MAX_MANIFESTS) {
-            found.add(tasks.at(task).manifest());
-            task = tasks.next(Condition.DONE, task + 1);
-        }
-        return new Manifests(found, task, job.counters());
+        return job.stages().manifests(from, MAX_MANIFESTS);
     }
 
     /** @param located the maps whose locations the caller knows */
-    MapLocations locations(Job job, BitSet located) {
+    MapLocations locations(Job job, int number, BitSet located) {
+        Stage stage = job.graph().find(number);
+        if (stage == null) {
+            throw RondoException.user("bad-request", job.id() + " has no stage " + number + ".");
+        }
+        StageTasks tasks = job.tasks(stage);
         List<MapLocation> found = new ArrayList<>();
         long version = firstVersion + job.mapsVersion();
-        int map = nextDone(job, located, 0);
+        int map = stage.leavesOutputs() ? nextDone(tasks, located, 0) : -1;
         while (map >= 0 && version != INCOMPLETE) {
-            Attempt result = job.maps().at(map).result();
+            Attempt result = tasks.at(map).result();
             // Workers that have not registered with this leader yet are left out. The version does not tell of them,
             // since repeating the request at once would not help.
             Workers.Worker worker = workers.find(result.worker());
@@ -219,15 +206,20 @@ final class JobQueries {
             } else if (worker != null) {
                 found.add(new MapLocation(result.id(), worker.id(), worker.host(), worker.bulk()));
             }
-            map = nextDone(job, located, map + 1);
+            map = nextDone(tasks, located, map + 1);
         }
-        return new MapLocations(version, job.state() != JobState.RUNNING, found);
+        return new MapLocations(
+                version,
+                job.state() != JobState.RUNNING,
+                found,
+                job.stages().skipped(stage),
+                job.stages().choice(number));
     }
 
-    private static int nextDone(Job job, BitSet located, int from) {
+    private static int nextDone(StageTasks tasks, BitSet located, int from) {
         int map = from;
         do {
-            map = job.maps().next(Condition.DONE, located.nextClearBit(map));
+            map = tasks.next(Condition.DONE, located.nextClearBit(map));
         } while (map >= 0 && located.get(map));
         return map;
     }

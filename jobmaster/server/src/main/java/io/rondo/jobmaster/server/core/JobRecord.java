@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -24,7 +25,8 @@ public sealed interface JobRecord
                 JobRecord.Forgotten,
                 JobRecord.StoreStepDone,
                 JobRecord.MapMoved,
-                JobRecord.Draining {
+                JobRecord.Draining,
+                JobRecord.Planned {
     /** Empty if the record belongs to no job. */
     String job();
 
@@ -44,7 +46,9 @@ public sealed interface JobRecord
         }
     }
 
-    record MapFinished(AttemptId attempt, int digest, Map<String, Long> counters, long time) implements JobRecord {
+    /** A task has left a map output. {@code manifest} is null unless its stage writes too. */
+    record MapFinished(AttemptId attempt, int digest, Map<String, Long> counters, long time, ChunkRef manifest)
+            implements JobRecord {
         @Override
         public String job() {
             return jobOf(attempt);
@@ -80,11 +84,11 @@ public sealed interface JobRecord
     }
 
     /**
-     * The output of a finished map is lost, so the task must run again.
+     * The map output of a task is lost, so the task must run again as long as that is needed.
      *
      * @param unfetched whether reduces could not fetch it although its worker is there
      */
-    record MapLost(String job, int task, String reason, boolean unfetched, long time) implements JobRecord {}
+    record MapLost(String job, int task, String reason, boolean unfetched, long time, int stage) implements JobRecord {}
 
     /** A step of a foreign output is done: RESERVED, PREPARED, PUBLISHED or CLEANED. */
     record OutputStepDone(String job, int output, OutputStep step, long time) implements JobRecord {}
@@ -123,13 +127,21 @@ public sealed interface JobRecord
     record StoreStepDone(String job, OutputStep step, long time) implements JobRecord {}
 
     /** Another worker holds a finished map's output from now on; {@code sequence} as in {@link Assigned}. */
-    record MapMoved(String job, int task, String worker, long sequence, long time) implements JobRecord {}
+    record MapMoved(String job, int task, String worker, long sequence, long time, int stage) implements JobRecord {}
 
     /** Drains a worker, or ends that. It belongs to no job. */
     record Draining(String worker, boolean on, long time) implements JobRecord {
         @Override
         public String job() {
             return "";
+        }
+    }
+
+    /** A planning task is done. */
+    record Planned(AttemptId attempt, Choice choice, long time) implements JobRecord {
+        @Override
+        public String job() {
+            return jobOf(attempt);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
@@ -58,8 +59,8 @@ record JobRetention(int jobs) {
     }
 
     private static long tasks(Job job) {
-        return job.stages().stream()
-                .mapToLong(tasks -> tasks.count(Condition.TRIED))
+        return Arrays.stream(job.stageNumbers())
+                .mapToLong(stage -> job.tasks(stage).count(Condition.TRIED))
                 .sum();
     }
 }

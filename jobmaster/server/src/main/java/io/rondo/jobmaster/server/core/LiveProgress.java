@@ -38,22 +38,22 @@ final class LiveProgress {
         byJob.remove(job);
     }
 
-    /** The sum of the progress of a stage's running tasks. A task with two attempts counts once. */
-    double fractions(Job job, int stage) {
-        Map<Integer, Double> tasks = new HashMap<>();
-        running(job).forEach((id, progress) -> {
-            if (id.stage() == stage) {
-                tasks.merge(id.task(), progress.fraction(), Math::max);
-            }
-        });
-        return tasks.values().stream().mapToDouble(Double::doubleValue).sum();
+    /** The sums of the progress of running tasks, by stage. A task with two attempts counts once. */
+    Map<Integer, Double> fractions(Job job) {
+        Map<AttemptId, Double> tasks = new HashMap<>();
+        running(job)
+                .forEach((id, progress) ->
+                        tasks.merge(new AttemptId(id.job(), id.stage(), id.task(), 0), progress.fraction(), Math::max));
+        Map<Integer, Double> stages = new HashMap<>();
+        tasks.forEach((task, fraction) -> stages.merge(task.stage(), fraction, Double::sum));
+        return stages;
     }
 
     /** The counters of finished tasks, and of running attempts so far. */
     Map<String, Long> counters(Job job) {
         Map<String, Long> sums = new TreeMap<>(job.counters());
-        running(job)
-                .values()
+        running(job).values().stream()
+                .filter(progress -> !job.task(progress.attempt()).finished())
                 .forEach(progress -> progress.counters().forEach((name, value) -> sums.merge(name, value, Long::sum)));
         return sums;
     }

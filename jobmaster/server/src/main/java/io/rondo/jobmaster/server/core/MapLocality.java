@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -7,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Knows which maps of a job have their data on which host. It is read from the job file, neither journaled nor
+ * Knows which maps of a stage have their data on which host. It is read from the job file, neither journaled nor
  * recovered.
  *
  * <p>Maps are mostly done in the order in which they are listed here, so each host's search begins at its first map
@@ -39,6 +41,20 @@ final class MapLocality {
                 byHost.computeIfAbsent(host, name -> new Maps()).add(map);
             }
         }
+    }
+
+    /** @param hosts those near the splits of all map stages, in the order of the stages; the last ones may be missing */
+    static Map<Integer, MapLocality> byStage(List<StageSpec> stages, List<List<String>> hosts) {
+        Map<Integer, MapLocality> all = new HashMap<>();
+        int first = 0;
+        for (StageSpec stage : stages) {
+            if (stage.kind() == StageKind.MAP) {
+                int end = Math.min(hosts.size(), first + stage.tasks());
+                all.put(stage.number(), new MapLocality(hosts.subList(first, end)));
+                first = end;
+            }
+        }
+        return all;
     }
 
     /** The first idle maps with data on a host that fulfil {@code eligible}, up to {@code most}. */

@@ -44,11 +44,11 @@ final class OutputMigrations {
         long busy = orders.values().stream()
                 .filter(order -> order.target().equals(target.id()))
                 .count();
-        for (Job job : state.active()) {
-            if (waiting(job) > 0) {
-                PrimitiveIterator.OfInt done = job.maps().all(Condition.DONE);
+        for (StageOf stage : state.neededStages().toList()) {
+            if (waiting(stage) > 0) {
+                PrimitiveIterator.OfInt done = state.tasks(stage).all(Condition.DONE);
                 while (done.hasNext() && busy + toCopy.size() < MAX_CONCURRENT_COPIES) {
-                    Attempt map = job.maps().at(done.nextInt()).result();
+                    Attempt map = state.tasks(stage).at(done.nextInt()).result();
                     Workers.Worker from = state.draining().contains(map.worker()) ? workers.find(map.worker()) : null;
                     if (from != null && !orders.containsKey(map.id())) {
                         toCopy.add(order(target, from, map.id(), now));
@@ -59,17 +59,17 @@ final class OutputMigrations {
         return toCopy;
     }
 
-    /** The number of a job's outputs that must be copied and for which there is no order. */
-    private long waiting(Job job) {
+    /** The number of a stage's outputs that must be copied and for which there is no order. */
+    private long waiting(StageOf stage) {
         int held = 0;
         for (String worker : state.draining()) {
-            held += workers.find(worker) == null ? 0 : state.atWorkers().outputs(worker, job);
+            held += workers.find(worker) == null ? 0 : state.atWorkers().outputs(worker, stage);
         }
         return held == 0
                 ? 0
                 : held
                         - orders.keySet().stream()
-                                .filter(map -> map.job().equals(job.id()))
+                                .filter(map -> StageOf.attempt(map).equals(stage))
                                 .count();
     }
 
@@ -82,7 +82,7 @@ final class OutputMigrations {
         Job job = state.job(map.job());
         Task task = job == null ? null : job.task(map);
         boolean needed = task != null
-                && job.needsMaps()
+                && job.needs(map.stage())
                 && task.done()
                 && task.result().id().equals(map)
                 && task.result().worker().equals(order.from());
@@ -96,11 +96,14 @@ final class OutputMigrations {
                 && state.active().stream().noneMatch(job -> needs(job, worker));
     }
 
-    /** Whether the job needs an output there, or a running reduce may still know this worker as the holder of one. */
+    /** Whether the job needs an output there, or a running task may still know this worker as the holder of one. */
     private boolean needs(Job job, String worker) {
         Long taken = job.takenFrom().get(worker);
-        boolean toCopy =
-                taken != null && Job.running(job.reduces()).stream().anyMatch(reduce -> reduce.started() <= taken);
+        boolean toCopy = taken != null
+                && job.graph().all().stream()
+                        .filter(stage -> !stage.inputs().isEmpty())
+                        .flatMap(stage -> Job.running(job.tasks(stage)).stream())
+                        .anyMatch(reader -> reader.started() <= taken);
         return toCopy || state.atWorkers().outputs(worker, job) > 0;
     }
 }

@@ -28,8 +28,8 @@ final class PollHandler {
     private final Workers workers;
     private final Stragglers stragglers;
     private final OutputMigrations migrations;
-    /** Read from the job files; neither journaled nor recovered. */
-    private final Map<String, MapLocality> localMaps = new HashMap<>();
+    /** By job and stage. Read from the job files; neither journaled nor recovered. */
+    private final Map<String, Map<Integer, MapLocality>> localMaps = new HashMap<>();
 
     PollHandler(long epoch, JobMasterState state, Workers workers, Stragglers stragglers, OutputMigrations migrations) {
         this.epoch = epoch;
@@ -41,7 +41,7 @@ final class PollHandler {
 
     void splitsKnown(String job, List<List<String>> hosts) {
         if (state.job(job) != null && !state.job(job).isOver()) {
-            localMaps.put(job, new MapLocality(hosts));
+            localMaps.put(job, MapLocality.byStage(state.job(job).submission().stages(), hosts));
         }
     }
 
@@ -100,37 +100,41 @@ final class PollHandler {
         return poll.registering()
                 ? Stream.concat(
                         attempts,
-                        state.active().stream()
-                                .flatMap(job -> lost(job, poll, now).limit(Results.MAX_LOST)))
+                        state.neededStages()
+                                .flatMap(stage -> lost(stage, poll, now).limit(Results.MAX_LOST)))
                 : attempts;
     }
 
     /** Lost outputs. Nearly always there are none, and then only the maps that the worker lists are looked at. */
-    private Stream<JobRecord> lost(Job job, WorkerProtocol.Poll poll, long now) {
-        BitSet here = outputsHere(job, poll);
-        return here.cardinality() == state.atWorkers().outputs(poll.worker(), job)
+    private Stream<JobRecord> lost(StageOf stage, WorkerProtocol.Poll poll, long now) {
+        BitSet here = outputsHere(stage, poll);
+        return here.cardinality() == state.atWorkers().outputs(poll.worker(), stage)
                 ? Stream.of()
-                : state.outputsAt(Set.of(poll.worker()), job)
+                : state.outputsAt(Set.of(poll.worker()), stage)
                         .filter(map -> known(map, poll) && !here.get(map.id().task()))
                         .map(map -> new MapLost(
-                                job.id(), map.id().task(), "its worker does not hold it any more", false, now));
+                                stage.job(),
+                                map.id().task(),
+                                "its worker does not hold it any more",
+                                false,
+                                now,
+                                stage.number()));
     }
 
-    /** The maps of a job whose outputs should be at the worker and are. */
-    private static BitSet outputsHere(Job job, WorkerProtocol.Poll poll) {
+    /** The tasks of a stage whose outputs should be at the worker and are. */
+    private BitSet outputsHere(StageOf stage, WorkerProtocol.Poll poll) {
+        StageTasks tasks = state.tasks(stage);
         BitSet here = new BitSet();
         for (HeldOutputs held : poll.held()) {
-            if (held.job().equals(job.id())) {
+            if (held.stage() == stage.number() && held.job().equals(stage.job())) {
                 BitSet.valueOf(held.maps()).stream()
-                        .takeWhile(map -> map < job.maps().size())
-                        .filter(map -> isOutputAt(poll.worker(), job.maps().at(map), held.attempt()))
+                        .takeWhile(map -> map < tasks.size())
+                        .filter(map -> isOutputAt(poll.worker(), tasks.at(map), held.attempt()))
                         .forEach(here::set);
             }
         }
         for (AttemptId id : poll.running()) {
-            if (id.job().equals(job.id())
-                    && id.kind() == StageKind.MAP
-                    && isOutputAt(poll.worker(), job.maps().find(id.task()), id.attempt())) {
+            if (StageOf.attempt(id).equals(stage) && isOutputAt(poll.worker(), tasks.find(id.task()), id.attempt())) {
                 here.set(id.task());
             }
         }

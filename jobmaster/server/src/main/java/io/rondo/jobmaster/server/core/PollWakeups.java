@@ -58,8 +58,6 @@ final class PollWakeups {
 
         private boolean all;
 
-        private record StageOf(String job, int number) {}
-
         RecordScan(List<JobRecord> records) {
             records.forEach(this::scan);
             finished.forEach(this::finished);
@@ -78,7 +76,7 @@ final class PollWakeups {
             if (record instanceof MapFinished || record instanceof AttemptPrepared) {
                 AttemptId done = JobChanges.task(record);
                 addWorkerOf(done);
-                finished.merge(new StageOf(done.job(), done.stage()), 1, Integer::sum);
+                finished.merge(StageOf.attempt(done), 1, Integer::sum);
             } else if (record instanceof AttemptEnded ended) {
                 addWorkerOf(ended.attempt());
                 work |= ended.end() != AttemptEnd.CANCELLED;
@@ -103,7 +101,7 @@ final class PollWakeups {
         }
 
         private void finished(StageOf stage, int more) {
-            StageTasks tasks = state.job(stage.job()).tasks(stage.number());
+            StageTasks tasks = state.tasks(stage);
             int before = tasks.count(Condition.DONE);
             int after = before + more;
             if (JobChanges.hundredths(tasks.size(), before) != JobChanges.hundredths(tasks.size(), after)) {
@@ -111,10 +109,10 @@ final class PollWakeups {
             }
             boolean enough =
                     ReduceSlowStart.enough(tasks.size(), after) && !ReduceSlowStart.enough(tasks.size(), before);
-            work |= stage.number() == StageKind.MAP.stage() && (enough || after == tasks.size());
+            work |= state.job(stage.job()).needs(stage.number()) && (enough || after == tasks.size());
         }
 
-        /** Maps run beside the reduces of their job, so a worker that runs only reduces has room for a map. */
+        /** Reduces may share their slots, so a worker that runs only reduces may have room. */
         private void addThoseWithRoom() {
             for (Workers.Worker worker : workers.all()) {
                 long maps = state.atWorkers().running(worker.id()).stream()

@@ -1,17 +1,17 @@
 package io.rondo.jobmaster.server.core;
 
 /**
- * Decides how many reduces a worker may start before all maps of their job are done, so that they can begin to fetch.
+ * Decides how many reduces a worker may start before the tasks that they read, here called maps, are done, so that they can begin to fetch.
  *
- * <p>A reduce that only fetches takes no slot from the maps of its own job. It does keep other jobs' tasks out of the
+ * <p>A reduce that only fetches takes no slot from these maps. It does keep other jobs' tasks out of the
  * worker, so that it has a slot when the last map is done. If all workers are on one host, no data crosses the network
  * and nothing is gained, so reduces start when all maps are done.
  *
- * @param maps all maps of the job
- * @param reduces all reduces of the job
+ * @param maps all tasks of the stage that is read
+ * @param reduces all reduces of the stage
  * @param slots of the worker
- * @param taken slots of the worker that maps of other jobs and all reduces take
- * @param here reduces of the job on this worker
+ * @param taken slots of the worker that other tasks than these maps take
+ * @param here reduces of the stage on this worker
  * @param workers all workers
  * @param hosts the number of their hosts
  */

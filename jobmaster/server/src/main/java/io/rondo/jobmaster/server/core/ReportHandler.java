@@ -17,6 +17,7 @@ import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,8 +70,7 @@ final class ReportHandler {
 
     private void decide(Job job, Task task, Report report) {
         AttemptId id = report.attempt();
-        if (report instanceof Report.MapDone && job.mapOnly()
-                || report instanceof Report.Prepared && id.kind() == StageKind.MAP && !job.mapOnly()) {
+        if (!mayEndWith(job.graph(), report)) {
             throw RondoException.user("bad-request", id + " cannot end like this.");
         }
         if (report instanceof Report.MapDone done) {
@@ -82,7 +82,7 @@ final class ReportHandler {
             } else if (job.counters().tooManyWith(done.counters())) {
                 refuseCounters(job, id);
             } else {
-                records.add(new MapFinished(id, done.digest(), done.counters(), now));
+                records.add(new MapFinished(id, done.digest(), done.counters(), now, done.manifest()));
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Prepared prepared) {
@@ -94,12 +94,27 @@ final class ReportHandler {
                 records.add(new AttemptPrepared(id, prepared.manifest(), prepared.counters(), now));
                 cancelOthers(task, id);
             }
+        } else if (report instanceof Report.Planned planned) {
+            records.add(new JobRecord.Planned(id, planned.choice(), now));
+            cancelOthers(task, id);
         } else if (report instanceof Report.OutputDone) {
             records.add(new OutputStepDone(
                     id.job(), Job.outputOf(id.task()), OutputStep.after(Job.actionOf(id.task())), now));
         } else if (report instanceof Report.Failed failed) {
             failed(job, task, failed);
         }
+    }
+
+    /** The job's own code can send any report. {@link CommandRules} has checked that it fits the kind of the stage. */
+    private static boolean mayEndWith(StageGraph graph, Report report) {
+        Stage stage = graph.find(report.attempt().stage());
+        if (report instanceof Report.MapDone done) {
+            return stage.leavesOutputs() && stage.spec().writes() == (done.manifest() != null);
+        }
+        if (report instanceof Report.Planned planned) {
+            return graph.allows(stage.number(), planned.choice());
+        }
+        return !(report instanceof Report.Prepared) || !stage.leavesOutputs();
     }
 
     private static Failure nonDeterministic(AttemptId id) {
@@ -193,7 +208,9 @@ final class ReportHandler {
      */
     private void fetchFailed(Job job, Report.FetchFailed fetch) {
         Task map = job.task(fetch.map());
-        if (map == null || !job.needsMaps() || !map.done() || !map.result().id().equals(fetch.map())) {
+        int stage = fetch.map().stage();
+        boolean needed = job.needs(stage) && job.graph().uses(fetch.attempt().stage(), stage);
+        if (map == null || !needed || !map.done() || !map.result().id().equals(fetch.map())) {
             return;
         }
         if (!fetch.from().equals(map.result().worker())) {
@@ -202,20 +219,25 @@ final class ReportHandler {
         boolean gone = workers.gone(map.result().worker());
         boolean repeated = workers.fetchFailures(fetch.map(), fetch.attempt(), now) >= FETCH_FAILURES;
         if ((fetch.certain() || repeated || gone) && settled.add(fetch.map())) {
-            String reason = "a reduce could not fetch it: " + TextLimits.shortened(fetch.reason());
-            records.add(new MapLost(job.id(), fetch.map().task(), reason, !gone, now));
+            String reason = "a task could not fetch it: " + TextLimits.shortened(fetch.reason());
+            records.add(new MapLost(job.id(), fetch.map().task(), reason, !gone, now, stage));
         }
     }
 
     /** A copy counts only if its worker is registered, since the silence of an unknown worker would not be noticed. */
     private void accepted(Job job, Task map, Report.MapOutputAccepted copy) {
-        boolean current = copy.attempt().kind() == StageKind.MAP
-                && job.needsMaps()
+        boolean current = job.needs(copy.attempt().stage())
                 && map.done()
                 && map.result().id().equals(copy.attempt())
                 && map.result().worker().equals(copy.from());
         if (current && workers.find(worker) != null && settled.add(copy.attempt())) {
-            records.add(new MapMoved(job.id(), copy.attempt().task(), worker, copy.sequence(), now));
+            records.add(new MapMoved(
+                    job.id(),
+                    copy.attempt().task(),
+                    worker,
+                    copy.sequence(),
+                    now,
+                    copy.attempt().stage()));
         }
     }
 }

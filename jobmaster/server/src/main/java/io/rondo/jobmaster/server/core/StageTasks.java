@@ -1,7 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
 import java.util.Iterator;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.PrimitiveIterator;
 
@@ -17,6 +16,8 @@ final class StageTasks {
     /** Conditions by which tasks are searched. */
     enum Condition {
         DONE,
+        /** Done, or its map output was lost since. */
+        FINISHED,
         /** Not done, and without a running attempt. */
         IDLE,
         /** Idle, and an attempt has failed. */
@@ -31,6 +32,7 @@ final class StageTasks {
         boolean holds(Task task) {
             return switch (this) {
                 case DONE -> task.done();
+                case FINISHED -> task.finished();
                 case IDLE -> task.idle();
                 case IDLE_AFTER_FAILURE -> task.failures() > 0 && task.idle();
                 case RUNNING -> task.runs();
@@ -44,7 +46,6 @@ final class StageTasks {
     private final Node root;
 
     private final AttemptDurations durations;
-    private final CompactCounters counters;
     private final StageMemory memory;
 
     /** A node of the tree. Its arrays are never changed. */
@@ -60,16 +61,15 @@ final class StageTasks {
         }
     }
 
-    private StageTasks(int size, Node root, AttemptDurations durations, CompactCounters counters, StageMemory memory) {
+    private StageTasks(int size, Node root, AttemptDurations durations, StageMemory memory) {
         this.size = size;
         this.root = root;
         this.durations = durations;
-        this.counters = counters;
         this.memory = memory;
     }
 
     static StageTasks of(int size) {
-        return new StageTasks(size, null, AttemptDurations.NONE, CompactCounters.NONE, StageMemory.NONE);
+        return new StageTasks(size, null, AttemptDurations.NONE, StageMemory.NONE);
     }
 
     int size() {
@@ -79,11 +79,6 @@ final class StageTasks {
     /** Durations of the finished tasks, also of those whose output was lost later. */
     AttemptDurations durations() {
         return durations;
-    }
-
-    /** The sums of the counters of finished tasks. */
-    CompactCounters counters() {
-        return counters;
     }
 
     /** An estimate of the memory that the tasks take. */
@@ -116,33 +111,21 @@ final class StageTasks {
         return at == null ? Task.NEW : (Task) at;
     }
 
-    /** Replaces a task. In the sums, its counters replace the earlier ones. */
-    StageTasks with(int index, Task task) {
+    /** Replaces a task. */
+    StageTasks with(int index, Task after) {
         Task before = at(index);
-        CompactCounters sums = before.counters().equals(task.counters())
-                ? counters
-                : counters.plus(before.counters(), -1).plus(task.counters(), 1);
-        return replace(index, before, task, sums);
-    }
-
-    /** Replaces a task by a stored one. Its counters are already in the sums, which {@link #withTotals} has set. */
-    StageTasks withStored(int index, Task task) {
-        return replace(index, at(index), task, counters);
-    }
-
-    private StageTasks replace(int index, Task before, Task after, CompactCounters sums) {
         StageMemory next = memory.with(before, after);
-        return new StageTasks(size, with(root, top(), 0, index, before, next.share(after)), durations, sums, next);
+        return new StageTasks(size, with(root, top(), 0, index, before, next.share(after)), durations, next);
     }
 
-    /** Sets the durations and the sums of counters of all tasks. */
-    StageTasks withTotals(AttemptDurations known, Map<String, Long> sums) {
-        return new StageTasks(size, root, known, CompactCounters.of(sums), memory);
+    /** Sets the durations of all tasks. */
+    StageTasks withDurations(AttemptDurations known) {
+        return new StageTasks(size, root, known, memory);
     }
 
     /** Adds the duration of a finished task. */
     StageTasks withDuration(long millis) {
-        return new StageTasks(size, root, durations.plus(millis), counters, memory);
+        return new StageTasks(size, root, durations.plus(millis), memory);
     }
 
     private Node with(Node node, int shift, int first, int index, Task before, Task after) {
@@ -172,7 +155,7 @@ final class StageTasks {
 
     /** The first task from an index on that fulfils the condition, or less than 0 if there is none. */
     int next(Condition condition, int from) {
-        return from < size ? next(root, top(), 0, condition, Math.max(0, from)) : NONE;
+        return Math.max(0, from) < size ? next(root, top(), 0, condition, Math.max(0, from)) : NONE;
     }
 
     private int next(Node node, int shift, int first, Condition condition, int from) {

@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
@@ -32,7 +33,7 @@ final class StatePages implements SnapshotPages {
     private record Page(List<byte[]> parts) {}
 
     /** Stored in snapshots and in the history, so alternatives and components are appended, never reordered. */
-    sealed interface Part permits Cluster, SetAsideJob, JobHead, Group, ForgottenSubmission {}
+    sealed interface Part permits Cluster, SetAsideJob, JobHead, Group, ForgottenSubmission, SavedStage {}
 
     /** The state that belongs to no job. */
     record Cluster(long submissions, Map<String, Long> draining, Map<String, Suspicion> suspicions) implements Part {}
@@ -58,12 +59,11 @@ final class StatePages implements SnapshotPages {
             StageHead reduces)
             implements Part {}
 
-    /** A stage without its tasks. */
-    record StageHead(AttemptDurations durations, Map<String, Long> counters) {
-        static StageHead of(StageTasks tasks) {
-            return new StageHead(tasks.durations(), tasks.counters());
-        }
-    }
+    /** The first map or reduce stage without its tasks. The counters of the two together are those of the whole job. */
+    record StageHead(AttemptDurations durations, Map<String, Long> counters) {}
+
+    /** A further stage of the last job without its tasks. {@code choice} is null unless it has made one. */
+    record SavedStage(int number, AttemptDurations durations, Choice choice) implements Part {}
 
     /** Tasks of the last job that have attempts. */
     record Group(TaskGroup tasks) implements Part {}
@@ -104,9 +104,13 @@ final class StatePages implements SnapshotPages {
                 job.takenFrom(),
                 job.version(),
                 job.mapsVersion(),
-                StageHead.of(job.maps()),
-                StageHead.of(job.reduces())));
-        for (int stage = 0; stage < job.stages().size(); stage++) {
+                new StageHead(job.tasks(StageKind.MAP.stage()).durations(), job.counters()),
+                new StageHead(job.tasks(StageKind.REDUCE.stage()).durations(), Map.of())));
+        for (int stage : job.stageNumbers()) {
+            if (stage > StageKind.OUTPUT.stage()) {
+                parts.add(new SavedStage(
+                        stage, job.tasks(stage).durations(), job.stages().choice(stage)));
+            }
             TaskGroup.Writer writer = new TaskGroup.Writer(job.id(), stage, group -> parts.add(new Group(group)));
             StageTasks tasks = job.tasks(stage);
             tasks.all(Condition.TRIED).forEachRemaining((int index) -> writer.add(index, tasks.at(index)));
@@ -152,6 +156,10 @@ final class StatePages implements SnapshotPages {
                     job = job.with(stage, group.tasks().addTo(job.tasks(stage)));
                     continue;
                 }
+                if (part instanceof SavedStage stage) {
+                    job = with(job, stage);
+                    continue;
+                }
                 add(state, job);
                 job = part instanceof JobHead head ? job(head) : null;
                 if (part instanceof Cluster cluster) {
@@ -180,19 +188,21 @@ final class StatePages implements SnapshotPages {
 
     private static Job job(JobHead head) {
         Job bare = Job.submitted(head.id(), head.number(), head.submission(), head.submitted());
-        return bare.at(head.current())
+        Job job = bare.at(head.current())
                 .with(head.commitment())
                 .with(head.workerFailures(), head.takenFrom())
-                .with(
-                        StageKind.MAP.stage(),
-                        bare.maps()
-                                .withTotals(head.maps().durations(), head.maps().counters()))
-                .with(
-                        StageKind.REDUCE.stage(),
-                        bare.reduces()
-                                .withTotals(
-                                        head.reduces().durations(),
-                                        head.reduces().counters()))
                 .versions(head.version(), head.mapsVersion());
+        return with(with(job, StageKind.MAP, head.maps()), StageKind.REDUCE, head.reduces());
+    }
+
+    private static Job with(Job job, StageKind kind, StageHead head) {
+        Job counted = job.with(job.stages().withCounters(Map.of(), head.counters()));
+        return with(counted, new SavedStage(kind.stage(), head.durations(), null));
+    }
+
+    private static Job with(Job job, SavedStage stage) {
+        StageTasks tasks = job.tasks(stage.number());
+        Job timed = tasks.size() == 0 ? job : job.with(stage.number(), tasks.withDurations(stage.durations()));
+        return stage.choice() == null ? timed : timed.with(timed.stages().withChoice(stage.number(), stage.choice()));
     }
 }

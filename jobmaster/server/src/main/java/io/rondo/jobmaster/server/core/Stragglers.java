@@ -2,7 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,16 +28,12 @@ final class Stragglers {
         if (!known.contains(job.id())) {
             return Optional.empty();
         }
-        Optional<AttemptId> map = find(job, StageKind.MAP.stage(), one -> fits(job.maps(), one, worker), now);
-        return map.isPresent()
-                ? map
-                : find(job, StageKind.REDUCE.stage(), one -> fits(job.reduces(), one, worker), now);
+        return find(job, one -> fits(job, one, worker), now);
     }
 
     /** Called at each tick. Whether the job has a slow task. */
     boolean any(Job job, long now) {
-        boolean any = find(job, StageKind.MAP.stage(), one -> true, now).isPresent()
-                || find(job, StageKind.REDUCE.stage(), one -> true, now).isPresent();
+        boolean any = find(job, one -> true, now).isPresent();
         if (any) {
             known.add(job.id());
         } else {
@@ -50,18 +46,24 @@ final class Stragglers {
         known.remove(job);
     }
 
-    private static boolean fits(StageTasks tasks, Speculation.Running one, String worker) {
-        return !one.worker().equals(worker) && !tasks.at(one.id().task()).failedOn(worker);
+    private static boolean fits(Job job, Speculation.Running one, String worker) {
+        return !one.worker().equals(worker) && !job.task(one.id()).failedOn(worker);
     }
 
-    /** Searches only if all tasks of the stage are assigned. Reduces that wait for maps are not slow. */
+    /** Tasks that wait for their inputs are not slow. */
+    private Optional<AttemptId> find(Job job, Predicate<Speculation.Running> eligible, long now) {
+        if (job.state() != JobState.RUNNING || !job.submission().speculation()) {
+            return Optional.empty();
+        }
+        return job.schedule().all(Readiness.READY).stream()
+                .flatMap(stage -> find(job, stage.number(), eligible, now).stream())
+                .findFirst();
+    }
+
+    /** Searches only if all tasks of the stage are assigned. */
     private Optional<AttemptId> find(Job job, int stage, Predicate<Speculation.Running> eligible, long now) {
         StageTasks tasks = job.tasks(stage);
-        boolean waits = tasks.count(Condition.IDLE) > 0 || stage == StageKind.REDUCE.stage() && !job.mapsDone();
-        if (job.state() != JobState.RUNNING
-                || waits
-                || tasks.allDone()
-                || !job.submission().speculation()) {
+        if (tasks.count(Condition.IDLE) > 0) {
             return Optional.empty();
         }
         return new Speculation(tasks.size(), tasks.durations())

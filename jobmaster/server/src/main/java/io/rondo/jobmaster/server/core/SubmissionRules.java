@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.TextMemory;
 import io.rondo.base.wire.Wire;
@@ -7,11 +8,14 @@ import io.rondo.dfs.protocol.NamespaceRequest.Reserve;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.server.core.JobRecord.JobSubmitted;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses a submission that the master cannot store or run, with a message for the submitter. */
@@ -58,7 +62,25 @@ final class SubmissionRules {
                             + submission.outputs().size()
                             + ". Write what belongs together into one, as several files.");
         }
+        checkStages(submission);
         checkSize(submission);
+    }
+
+    private static void checkStages(JobSubmission submission) {
+        StageGraph graph;
+        try {
+            graph = new StageGraph(submission.stages());
+        } catch (IllegalArgumentException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "bad-submission", "The job's stages are not valid: " + e.getMessage() + ".", e);
+        }
+        Map<Boolean, Long> tasks = graph.all().stream()
+                .collect(Collectors.partitioningBy(
+                        stage -> stage.kind() == StageKind.MAP,
+                        Collectors.summingLong(stage -> stage.spec().tasks())));
+        refuseIf(
+                tasks.get(true) != submission.mapTasks() || tasks.get(false) != submission.reduceTasks(),
+                "The job's numbers of tasks are not the sums over its stages.");
     }
 
     private static void refuseIf(boolean bad, String why) {
@@ -116,6 +138,8 @@ final class SubmissionRules {
                 bytes(submission.code().jars().stream().flatMap(SubmissionRules::parts)),
                 "the list of outputs",
                 bytes(submission.outputs().stream().flatMap(output -> Stream.of(output.name(), output.uri()))),
+                "the list of stages",
+                bytes(submission.stages().stream().map(StageSpec::steps)),
                 "the settings",
                 bytes(Stream.concat(submission.settings().keySet().stream(), submission.settings().values().stream())),
                 "names",

@@ -16,8 +16,8 @@ import java.util.Map;
  * @param failures failed attempts, also those that are not kept
  * @param lastFailure when the last of them ended
  * @param digest of the first finished map attempt's output, which all later ones must match; null before
- * @param manifest of the chosen attempt in a job's last stage; null otherwise
- * @param counters of the chosen attempt
+ * @param manifest of the attempt that was chosen last, if its stage writes; it outlasts a lost map output
+ * @param counters of the same attempt
  */
 record Task(
         int tried,
@@ -54,6 +54,14 @@ record Task(
 
     boolean done() {
         return chosen != NONE;
+    }
+
+    /**
+     * Whether it has what the commit needs, even if its map output is lost. Snapshots of earlier versions lack the counters
+     * of such a task.
+     */
+    boolean finished() {
+        return done() || !counters.isEmpty();
     }
 
     /** The chosen attempt; null if the task is not done. */
@@ -129,10 +137,10 @@ record Task(
                 : with(kept, chosen);
     }
 
-    /** The chosen attempt's output is lost, so the task must run again. */
+    /** The chosen attempt's output is lost, so the task must run again if that is needed. */
     Task outputLost(String reason) {
         List<Attempt> kept = withoutOldest(replaced(result().outputLost(reason)));
-        return new Task(tried, kept, NONE, failures, lastFailure, digest, manifest, Map.of());
+        return new Task(tried, kept, NONE, failures, lastFailure, digest, manifest, counters);
     }
 
     /** Another worker holds the chosen attempt's output from now on. */

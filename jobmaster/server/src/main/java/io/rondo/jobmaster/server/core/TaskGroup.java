@@ -48,11 +48,11 @@ record TaskGroup(String job, @Unsigned int stage, List<String> workers, List<Nam
             String message,
             ErrorKind kind) {}
 
-    /** Adds these tasks to a stage whose sums already contain their counters. */
+    /** Adds these tasks to a stage. */
     StageTasks addTo(StageTasks all) {
         StageTasks more = all;
         for (SavedTask task : tasks) {
-            more = more.withStored(task.index(), task(task));
+            more = more.with(task.index(), task(task));
         }
         return more;
     }

@@ -4,9 +4,11 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +18,11 @@ import java.util.Set;
 
 /**
  * Chooses the next attempts for a worker. Jobs are considered in the order of their submission. Within a job, commit
- * work comes first, then maps, those with local data first, then reduces.
+ * work comes first, then the stages whose inputs are complete (see {@link StageSchedule}), and of maps those with local data.
  *
  * <p>If maps are very short, workers get more maps than they have slots: see {@link MapPrefetch}.
  *
- * <p>Reduces start when all maps are done, or earlier, in addition to the maps: see {@link ReduceSlowStart}. A job's
- * own reduces do not keep its maps from starting, even if they take all slots, since they need the maps' outputs. Only
- * one job at a time starts reduces early: with two, the reduces of each could keep the other's maps out for ever.
+ * <p>Reduces may start earlier, in addition to the tasks that they read: see {@link ReduceSlowStart} and {@link WorkerLoad}. Only one job at a time starts reduces early, since they keep other jobs out.
  *
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
@@ -35,30 +35,16 @@ final class TaskScheduler {
 
     private final JobMasterState state;
     private final Workers workers;
-    private final Map<String, MapLocality> localMaps;
+    private final Map<String, Map<Integer, MapLocality>> localMaps;
     private final Stragglers stragglers;
     private final long now;
     /** The workers that may get work; null until it is needed, since few decisions need it. */
     private Set<String> eligible;
 
-    /** The number of maps and reduces on a worker, of one job or of all. */
-    private record Load(int maps, int reduces) {
-        private static final Load NONE = new Load(0, 0);
-
-        Load plus(Load other) {
-            return new Load(maps + other.maps, reduces + other.reduces);
-        }
-
-        static Load of(Attempt attempt) {
-            return new Load(
-                    attempt.id().kind() == StageKind.MAP ? 1 : 0, attempt.id().kind() == StageKind.REDUCE ? 1 : 0);
-        }
-    }
-
     TaskScheduler(
             JobMasterState state,
             Workers workers,
-            Map<String, MapLocality> localMaps,
+            Map<String, Map<Integer, MapLocality>> localMaps,
             Stragglers stragglers,
             long now) {
         this.state = state;
@@ -89,39 +75,41 @@ final class TaskScheduler {
         if (!isEligible(worker.id())) {
             return List.of();
         }
-        Map<String, Load> loads = new HashMap<>();
-        state.atWorkers()
-                .running(worker.id())
-                .forEach(attempt -> loads.merge(attempt.id().job(), Load.of(attempt), Load::plus));
-        Load all = loads.values().stream().reduce(Load.NONE, Load::plus);
+        WorkerLoad load = new WorkerLoad(state.atWorkers().running(worker.id()));
         List<AttemptId> chosen = new ArrayList<>();
         for (Job job : state.active()) {
             chooseOutputTasks(job, chosen);
             if (job.state() == JobState.RUNNING && jobMayRun(job, worker.id())) {
-                all = all.plus(chooseOf(job, worker, all, loads.getOrDefault(job.id(), Load.NONE), chosen));
+                chooseOf(job, Readiness.READY, worker, load, chosen);
+                chooseOf(job, Readiness.EARLY, worker, load, chosen);
             }
         }
         if (chosen.isEmpty()) {
-            chooseStragglers(worker, worker.slots() - all.maps - all.reduces, chosen);
+            chooseStragglers(worker, worker.slots() - load.all(), chosen);
         }
         return chosen;
     }
 
-    /**
-     * Chooses maps and reduces of a job.
-     *
-     * @param ofWorker the worker's load, including what was chosen before
-     * @param ofJob its load from this job
-     */
-    private Load chooseOf(Job job, Workers.Worker worker, Load ofWorker, Load ofJob, List<AttemptId> chosen) {
-        int advance = workers.prefetch(worker, job.maps().count(Condition.IDLE), now);
-        int room = worker.slots() + advance - ofWorker.maps - (ofWorker.reduces - ofJob.reduces);
-        int maps = chooseMaps(job, worker, room, chosen);
-        int othersMaps = ofWorker.maps - ofJob.maps;
-        int roomForReduces = job.mapsDone()
-                ? worker.slots() - ofWorker.maps - maps - ofWorker.reduces
-                : earlyRoom(job, worker, othersMaps + ofWorker.reduces, ofJob.reduces);
-        return new Load(maps, chooseReduces(job, worker, roomForReduces, chosen));
+    /** Chooses tasks of a job's stages with this readiness, and adds them to the load. */
+    private void chooseOf(
+            Job job, Readiness readiness, Workers.Worker worker, WorkerLoad load, List<AttemptId> chosen) {
+        for (Stage stage : job.schedule().all(readiness)) {
+            if (job.tasks(stage).count(Condition.IDLE) == 0) {
+                continue;
+            }
+            int room =
+                    readiness == Readiness.READY ? room(job, stage, worker, load) : earlyRoom(job, stage, worker, load);
+            if (room > 0) {
+                load.add(new StageOf(job.id(), stage.number()), chooseTasks(job, stage.number(), worker, room, chosen));
+            }
+        }
+    }
+
+    /** No map is prefetched behind reduces that take all slots: they may wait for a task that the map would keep out. */
+    private int room(Job job, Stage stage, Workers.Worker worker, WorkerLoad load) {
+        boolean prefetch = stage.kind() == StageKind.MAP && load.takenByReducesFor(job, stage) < worker.slots();
+        int advance = prefetch ? workers.prefetch(worker, job.tasks(stage).count(Condition.IDLE), now) : 0;
+        return worker.slots() + advance - load.takenFor(job, stage);
     }
 
     /** A worker on which a job keeps failing gets no more of its tasks, unless the job fails on all workers. */
@@ -130,12 +118,13 @@ final class TaskScheduler {
     }
 
     /**
-     * Whether the task may run on this worker now: its pause is over, and it has not failed there while others could
+     * Whether the task may run on this worker now: it is needed, its pause is over, and it has not failed there while others could
      * try.
      */
-    private boolean taskMayRun(Job job, Task task, String worker) {
+    private boolean taskMayRun(Job job, int stage, int index, String worker) {
+        Task task = job.tasks(stage).at(index);
         long readyFor = task.readyFor(now);
-        if (readyFor < 0) {
+        if (readyFor < 0 || task.finished() && !job.needs(stage)) {
             return false;
         }
         return readyFor > EXCLUSION_MILLIS
@@ -156,22 +145,28 @@ final class TaskScheduler {
         }
     }
 
-    private int earlyRoom(Job job, Workers.Worker worker, int taken, int here) {
+    /** The input that is least advanced decides. */
+    private int earlyRoom(Job job, Stage stage, Workers.Worker worker, WorkerLoad load) {
+        StageTasks input = stage.spec().reads().stream()
+                .map(job::tasks)
+                .filter(tasks -> !tasks.allDone())
+                .min(Comparator.comparingDouble(tasks -> (double) tasks.count(Condition.DONE) / tasks.size()))
+                .orElseThrow();
         ReduceSlowStart early = new ReduceSlowStart(
-                job.maps().size(),
-                job.maps().count(Condition.DONE),
-                job.reduces().size(),
+                input.size(),
+                input.count(Condition.DONE),
+                job.tasks(stage).size(),
                 worker.slots(),
-                taken,
-                here,
+                load.takenFor(job, stage),
+                load.of(job, stage),
                 workers.count(),
                 workers.hosts());
-        return early.due() && !othersWait(job) ? early.room() : 0;
+        return early.room() > 0 && !job.failsOn(worker.id()) && !othersWait(job) ? early.room() : 0;
     }
 
     private boolean othersWait(Job job) {
         for (Job other : state.active()) {
-            if (!other.id().equals(job.id()) && !other.mapsDone() && other.reducesRun()) {
+            if (!other.id().equals(job.id()) && other.runsEarly()) {
                 return true;
             }
         }
@@ -193,23 +188,15 @@ final class TaskScheduler {
     }
 
     /** Maps with local data come first. */
-    private int chooseMaps(Job job, Workers.Worker worker, int room, List<AttemptId> chosen) {
-        if (room <= 0 || job.mapsDone()) {
-            return 0;
-        }
-        MapLocality near = localMaps.getOrDefault(job.id(), MapLocality.NONE);
-        int[] local = near.idle(
-                worker.host(), job.maps(), map -> taskMayRun(job, job.maps().at(map), worker.id()), room);
+    private int chooseTasks(Job job, int stage, Workers.Worker worker, int room, List<AttemptId> chosen) {
+        MapLocality near = localMaps.getOrDefault(job.id(), Map.of()).getOrDefault(stage, MapLocality.NONE);
+        int[] local = near.idle(worker.host(), job.tasks(stage), map -> taskMayRun(job, stage, map, worker.id()), room);
         Set<Integer> taken = new HashSet<>();
         for (int map : local) {
             taken.add(map);
-            chosen.add(next(job, StageKind.MAP.stage(), map));
+            chosen.add(next(job, stage, map));
         }
-        return local.length + chooseIdle(job, StageKind.MAP.stage(), worker, room - local.length, taken, chosen);
-    }
-
-    private int chooseReduces(Job job, Workers.Worker worker, int room, List<AttemptId> chosen) {
-        return chooseIdle(job, StageKind.REDUCE.stage(), worker, room, Set.of(), chosen);
+        return local.length + chooseIdle(job, stage, worker, room - local.length, taken, chosen);
     }
 
     /** Chooses the first idle tasks of a stage that may run here, except {@code taken}. */
@@ -220,7 +207,7 @@ final class TaskScheduler {
         PrimitiveIterator.OfInt idle = tasks.all(Condition.IDLE);
         while (chosen.size() - before < room && idle.hasNext()) {
             int task = idle.nextInt();
-            if (!taken.contains(task) && taskMayRun(job, tasks.at(task), worker.id())) {
+            if (!taken.contains(task) && taskMayRun(job, stage, task, worker.id())) {
                 chosen.add(next(job, stage, task));
             }
         }

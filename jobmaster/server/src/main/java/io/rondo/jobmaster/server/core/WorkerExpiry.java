@@ -57,7 +57,7 @@ final class WorkerExpiry {
         return records;
     }
 
-    /** The attempts and outputs of workers that are gone. */
+    /** The attempts and outputs of workers that are gone. An output is given up only when it is needed, perhaps much later. */
     private Stream<JobRecord> lost(long now) {
         Set<String> gone = state.atWorkers().workers().stream()
                 .filter(workers::gone)
@@ -65,9 +65,16 @@ final class WorkerExpiry {
         Stream<JobRecord> attempts = gone.stream()
                 .flatMap(worker -> state.atWorkers().running(worker).stream())
                 .map(attempt -> new AttemptEnded(attempt.id(), AttemptEnd.LOST, "its worker is gone", now));
-        Stream<JobRecord> outputs = state.active().stream()
-                .flatMap(job -> state.outputsAt(gone, job).limit(Results.MAX_LOST)) // flatMap makes all of a job's
-                .map(map -> new MapLost(map.id().job(), map.id().task(), "its worker is gone", false, now));
+        Stream<JobRecord> outputs = state.neededStages()
+                .flatMap(
+                        stage -> state.outputsAt(gone, stage).limit(Results.MAX_LOST)) // flatMap makes all of a stage's
+                .map(map -> new MapLost(
+                        map.id().job(),
+                        map.id().task(),
+                        "its worker is gone",
+                        false,
+                        now,
+                        map.id().stage()));
         return Stream.concat(attempts, outputs);
     }
 }

@@ -3,7 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.undo.UndoLog;
 import io.rondo.base.undo.UndoSortedMap;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,8 +19,8 @@ final class WorkerIndex {
     private final UndoLog log;
     private final UndoSortedMap<String, Share> byWorker;
 
-    /** The running attempts at one worker, and the number of map outputs there by job. */
-    private record Share(UndoSortedMap<AttemptId, Attempt> running, UndoSortedMap<String, Integer> outputs) {
+    /** The running attempts at one worker, and the number of map outputs there by stage. */
+    private record Share(UndoSortedMap<AttemptId, Attempt> running, UndoSortedMap<StageOf, Integer> outputs) {
         boolean isEmpty() {
             return running.isEmpty() && outputs.isEmpty();
         }
@@ -39,8 +39,15 @@ final class WorkerIndex {
 
     /** The number of map outputs there that the job needs. */
     int outputs(String worker, Job job) {
-        Share share = job.needsMaps() ? byWorker.get(worker) : null;
-        return share == null ? 0 : share.outputs.getOrDefault(job.id(), 0);
+        return job.needed().stream()
+                .mapToInt(stage -> outputs(worker, new StageOf(job.id(), stage.number())))
+                .sum();
+    }
+
+    /** The number of a stage's map outputs there, needed or not. */
+    int outputs(String worker, StageOf stage) {
+        Share share = byWorker.get(worker);
+        return share == null ? 0 : share.outputs.getOrDefault(stage, 0);
     }
 
     /** The workers with attempts or outputs, in order. */
@@ -55,12 +62,12 @@ final class WorkerIndex {
             dropIfEmpty(attempt.worker());
         });
         after.running().forEach(attempt -> share(attempt.worker()).running.put(attempt.id(), attempt));
-        if (stage == StageKind.MAP.stage() && !job.mapOnly()) {
+        if (job.graph().leavesOutputs(stage)) {
             if (before.done()) {
-                count(before.result().worker(), job.id(), -1);
+                count(before.result().worker(), new StageOf(job.id(), stage), -1);
             }
             if (after.done()) {
-                count(after.result().worker(), job.id(), 1);
+                count(after.result().worker(), new StageOf(job.id(), stage), 1);
             }
         }
     }
@@ -68,12 +75,14 @@ final class WorkerIndex {
     /** Adds a job with all its tasks. */
     void add(Job job) {
         job.running().forEach(attempt -> share(attempt.worker()).running.put(attempt.id(), attempt));
-        if (!job.mapOnly()) {
-            Map<String, Integer> outputs = new HashMap<>();
-            job.maps()
-                    .tasks(Condition.DONE)
-                    .forEach(map -> outputs.merge(map.result().worker(), 1, Integer::sum));
-            outputs.forEach((worker, count) -> count(worker, job.id(), count));
+        for (Stage stage : job.graph().all()) {
+            if (stage.leavesOutputs()) {
+                Map<String, Integer> outputs = new HashMap<>();
+                job.tasks(stage)
+                        .tasks(Condition.DONE)
+                        .forEach(map -> outputs.merge(map.result().worker(), 1, Integer::sum));
+                outputs.forEach((worker, count) -> count(worker, new StageOf(job.id(), stage.number()), count));
+            }
         }
     }
 
@@ -81,7 +90,10 @@ final class WorkerIndex {
     void remove(Job job) {
         for (String worker : List.copyOf(byWorker.keySet())) {
             Share share = byWorker.get(worker);
-            share.outputs.remove(job.id());
+            share.outputs.keySet().stream()
+                    .filter(stage -> stage.job().equals(job.id()))
+                    .toList()
+                    .forEach(share.outputs::remove);
             share.running.keySet().stream()
                     .filter(id -> id.job().equals(job.id()))
                     .toList()
@@ -90,14 +102,14 @@ final class WorkerIndex {
         }
     }
 
-    private void count(String worker, String job, int more) {
+    private void count(String worker, StageOf stage, int more) {
         Share share = share(worker);
-        int outputs = share.outputs.getOrDefault(job, 0) + more;
+        int outputs = share.outputs.getOrDefault(stage, 0) + more;
         if (outputs == 0) {
-            share.outputs.remove(job);
+            share.outputs.remove(stage);
             dropIfEmpty(worker);
         } else {
-            share.outputs.put(job, outputs);
+            share.outputs.put(stage, outputs);
         }
     }
 

@@ -161,7 +161,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
             case 6 -> new JobCommand.ListJobs(number(10));
             case 7 -> oneIn(3) ? new JobCommand.AskNeeded() : new JobCommand.Show(job());
             case 8 -> oneIn(2) ? new JobCommand.ListManifests(job(), number(1)) : new JobCommand.Describe(job());
-            case 9 -> new JobCommand.LocateMaps(job(), oneIn(9) ? null : new byte[random.nextInt(3)]);
+            case 9 -> new JobCommand.LocateMaps(job(), oneIn(9) ? null : new byte[random.nextInt(3)], number(0));
             case 10 -> new JobCommand.Remove(job());
             case 11 -> new JobCommand.SplitsKnown(job(), some(() -> List.of("host-" + worker())));
             case 12 -> new JobCommand.StoreFailed(job(), pick(ErrorKind.values()), "code", text("no"));
@@ -254,7 +254,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         if (oneIn(10)) {
             byte[] maps = new byte[random.nextInt(9)];
             random.nextBytes(maps);
-            outputs.add(new HeldOutputs(text(anyJob()), number(0), oneIn(9) ? null : maps));
+            outputs.add(new HeldOutputs(text(anyJob()), number(0), oneIn(9) ? null : maps, number(0)));
         }
         return outputs;
     }

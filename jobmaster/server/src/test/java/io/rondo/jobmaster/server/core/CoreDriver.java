@@ -6,6 +6,7 @@ import io.rondo.base.leader.CommandResult;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
@@ -168,8 +169,11 @@ final class CoreDriver {
     }
 
     static Report prepared(AttemptId attempt) {
-        ChunkRef manifest = new ChunkRef(new ChunkId("t", attempt.task(), attempt.attempt(), 0), 1, 1);
-        return new Report.Prepared(attempt, manifest, Map.of());
+        return new Report.Prepared(attempt, manifest(attempt), Map.of());
+    }
+
+    static ChunkRef manifest(AttemptId attempt) {
+        return new ChunkRef(new ChunkId("t", attempt.task(), attempt.attempt(), attempt.stage()), 1, 1);
     }
 
     static Report failed(AttemptId attempt, ErrorKind kind, String message) {
@@ -188,11 +192,19 @@ final class CoreDriver {
         }
     }
 
-    private Report end(AttemptId attempt) {
-        boolean mapOnly = core.job(attempt.job()).mapOnly();
+    /** The report of success that fits the attempt's stage. A planning task skips nothing. */
+    Report end(AttemptId attempt) {
+        StageGraph.Stage stage = core.job(attempt.job()).graph().find(attempt.stage());
         return switch (attempt.kind()) {
-            case MAP -> mapOnly ? prepared(attempt) : done(attempt);
-            case REDUCE, PLAN -> prepared(attempt);
+            case MAP, REDUCE ->
+                stage.leavesOutputs()
+                        ? new Report.MapDone(
+                                attempt,
+                                attempt.task(),
+                                Map.of("records", 1L),
+                                stage.spec().writes() ? manifest(attempt) : null)
+                        : prepared(attempt);
+            case PLAN -> new Report.Planned(attempt, new Choice(new byte[0], List.of()));
             case OUTPUT -> new Report.OutputDone(attempt, "");
         };
     }

@@ -25,7 +25,7 @@ class InternerTest {
         // Decoded strings are equal but not the same objects.
         AttemptId id = new AttemptId(copy("j1-1"), StageKind.MAP.stage(), task, 0);
         state.apply(new Assigned(id, copy("worker"), 7, 2));
-        state.apply(new MapFinished(id, 5, counters, 3));
+        state.apply(new MapFinished(id, 5, counters, 3, null));
         return state.job("j1-1").task(id);
     }
 

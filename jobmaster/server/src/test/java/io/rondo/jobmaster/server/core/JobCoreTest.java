@@ -530,7 +530,7 @@ class JobCoreTest {
         List<String> holders = new ArrayList<>();
         driver.core
                 .job(job)
-                .maps()
+                .tasks(StageKind.MAP.stage())
                 .tasks(StageTasks.Condition.DONE)
                 .forEach(map -> holders.add(map.result().worker()));
         return holders;
@@ -722,6 +722,6 @@ class JobCoreTest {
     }
 
     private MapLocations located(String job, BitSet known) {
-        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, known.toByteArray()));
+        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, known.toByteArray(), StageKind.MAP.stage()));
     }
 }

@@ -75,7 +75,7 @@ final class JobInvariants {
         for (JobRecord record : records) {
             if (record instanceof JobRecord.MapLost lost) {
                 Job job = world(master, lost.job());
-                Attempt attempt = job.maps().at(lost.task()).result();
+                Attempt attempt = job.tasks(lost.stage()).at(lost.task()).result();
                 require(
                         !left.contains(attempt.worker()),
                         attempt.id() + " runs again though its worker was allowed to stop");

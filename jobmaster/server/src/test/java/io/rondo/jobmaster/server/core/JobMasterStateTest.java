@@ -65,7 +65,7 @@ class JobMasterStateTest {
         assertEquals("enough", status(core, "j1-2").failure().message());
         assertEquals(1, status(core, "j1-3").maps().done());
         assertEquals(2, status(core, "j1-3").maps().running());
-        assertEquals(1, core.job("j1-3").maps().at(1).failures());
+        assertEquals(1, core.job("j1-3").tasks(StageKind.MAP.stage()).at(1).failures());
     }
 
     /** All fields must be undoable, so that a rollback restores them. */

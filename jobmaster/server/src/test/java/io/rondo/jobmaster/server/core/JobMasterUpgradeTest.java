@@ -95,7 +95,10 @@ class JobMasterUpgradeTest {
     @Test
     void theHistoryMatchesTheJournal() throws IOException {
         JobDetails expected = FinishedJob.details(parts("history").iterator());
-        assertEquals(shown(replayed, SUCCEEDED), expected);
+        JobDetails job = shown(replayed, SUCCEEDED);
+        assertEquals(
+                new JobDetails(job.status().withoutStages(), job.submission(), job.attempts(), job.unnamed()),
+                expected);
         assertEquals(JobState.SUCCEEDED, expected.status().state());
         assertTrue(expected.attempts().size() >= 3, expected::toString);
     }

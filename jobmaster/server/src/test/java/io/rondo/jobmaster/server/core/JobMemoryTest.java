@@ -53,7 +53,7 @@ class JobMemoryTest {
 
     private void assertTooLarge(String job) {
         assertEquals("job-too-large", driver.core.job(job).failure().code());
-        assertTrue(driver.core.job(job).maps().bytes() < driver.heapBytes);
+        assertTrue(driver.core.job(job).stages().bytes() < driver.heapBytes);
     }
 
     @Test
@@ -66,7 +66,8 @@ class JobMemoryTest {
         JobMasterState restored = new JobMasterState();
         StatePages.restore(restored, pages.iterator());
         assertEquals(
-                driver.core.job(job).maps().bytes(), restored.job(job).maps().bytes());
+                driver.core.job(job).stages().bytes(),
+                restored.job(job).stages().bytes());
     }
 
     @Test
@@ -129,7 +130,7 @@ class JobMemoryTest {
         assertEquals(
                 JobState.RUNNING,
                 driver.status(driver.submit(1, 0, "rondo:/small")).state());
-        JobMemory full = new JobMemory(driver.core.job(large).maps().bytes());
+        JobMemory full = new JobMemory(driver.core.job(large).stages().bytes());
         assertEquals(List.of(), full.failLargest(driver.core.state().active(), 0));
     }
 }

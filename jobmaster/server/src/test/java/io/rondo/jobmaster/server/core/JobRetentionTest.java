@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class JobRetentionTest {
     private static Job job(String id, int tasks) {
         Job job = Job.submitted(id, 1, CoreDriver.submission(tasks, 0, "rondo:/out"), 1);
-        StageTasks maps = job.maps();
+        StageTasks maps = job.tasks(StageKind.MAP.stage());
         for (int i = 0; i < tasks; i++) {
             Attempt attempt = Attempt.assigned(new AttemptId(id, StageKind.MAP.stage(), i, 0), "w", 1, 1);
             maps = maps.with(i, Task.NEW.with(attempt));

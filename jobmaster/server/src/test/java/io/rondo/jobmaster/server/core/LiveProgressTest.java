@@ -46,11 +46,16 @@ class LiveProgressTest {
     }
 
     @Test
-    void aMapWhoseOutputIsLostIsNotCountedAnyMore() {
+    void aMapWhoseOutputIsLostIsNotDoneAndItsCountersCountOnce() {
         List<AttemptId> maps = driver.join("w");
         driver.report("w", done(maps.get(0)));
         see(0.5, 1);
         driver.pass(2 * CoreDriver.TIMEOUT);
-        see(0, 0);
+        see(0, 1);
+        AttemptId again = driver.join("v").get(0);
+        driver.report("v", progress(again, 0.5, 10));
+        see(0.25, 1);
+        driver.report("v", done(again));
+        see(0.5, 1);
     }
 }

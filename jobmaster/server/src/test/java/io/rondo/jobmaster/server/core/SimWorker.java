@@ -217,7 +217,7 @@ final class SimWorker {
             simulation.after(PAUSE, () -> fetch(attempt, maps));
             return;
         }
-        world.call(new JobCommand.LocateMaps(attempt.job(), new byte[0]), answer -> {
+        world.call(new JobCommand.LocateMaps(attempt.job(), new byte[0], StageKind.MAP.stage()), answer -> {
             if (!alive || !running.contains(attempt)) {
                 return;
             }

@@ -1,0 +1,51 @@
+package io.rondo.jobmaster.server.core;
+
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
+import io.rondo.jobmaster.server.core.JobRecord.AttemptEnded;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
+import io.rondo.jobmaster.server.core.StageTasks.Condition;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Cancels the attempts that hold a slot in vain: those that make an output again which nobody needs any more, and those
+ * that wait for a lost output and cannot share their slot with the task that makes it (see {@link WorkerLoad}). They
+ * have not failed. An attempt that has fetched all its inputs goes on.
+ */
+final class Preemption {
+    /** A task that reads a shuffle reports at most this progress while it fetches. A map reports none. */
+    private static final double FETCHING = 0.4;
+
+    private Preemption() {}
+
+    static List<JobRecord> of(Job job, LiveProgress live, long now) {
+        List<JobRecord> records = new ArrayList<>();
+        for (Stage stage : job.graph().all()) {
+            Readiness readiness = job.schedule().of(stage);
+            boolean mayRun = readiness == Readiness.READY || readiness == Readiness.EARLY && !job.failsOnAny();
+            if (mayRun || job.tasks(stage).count(Condition.RUNNING) == 0) {
+                continue;
+            }
+            for (Attempt attempt : Job.running(job.tasks(stage))) {
+                if (readiness == Readiness.SETTLED) {
+                    records.add(cancelled(attempt, "its output is not needed any more", now));
+                } else if (fetches(attempt.id(), live)
+                        && (readiness == Readiness.BLOCKED || job.failsOn(attempt.worker()))) {
+                    records.add(cancelled(attempt, "it gave up its slot until its input is there", now));
+                }
+            }
+        }
+        return records;
+    }
+
+    private static boolean fetches(AttemptId id, LiveProgress live) {
+        return live.fraction(id) <= (id.kind() == StageKind.MAP ? 0 : FETCHING);
+    }
+
+    private static JobRecord cancelled(Attempt attempt, String why, long now) {
+        return new AttemptEnded(attempt.id(), AttemptEnd.CANCELLED, why, now);
+    }
+}

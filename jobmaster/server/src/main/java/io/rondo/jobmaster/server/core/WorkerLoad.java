@@ -1,0 +1,63 @@
+package io.rondo.jobmaster.server.core;
+
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Counts the slots that are taken at a worker. A task that fetches from an incomplete stage shares its slot with a task
+ * of that stage, so the two do not count for each other. All other tasks do.
+ *
+ * <p>This cannot deadlock. Of two tasks that share a slot only one waits, since {@link Preemption} cancels the other if
+ * both do. So at most as many tasks wait as there are slots, and each of them leaves room for what it waits for.
+ */
+final class WorkerLoad {
+    private final Map<StageOf, Integer> attempts = new HashMap<>();
+
+    WorkerLoad(Collection<Attempt> running) {
+        running.forEach(attempt -> add(StageOf.attempt(attempt.id()), 1));
+    }
+
+    /** Commit work takes no slot. */
+    void add(StageOf stage, int more) {
+        if (more > 0 && StageKind.of(stage.number()) != StageKind.OUTPUT) {
+            attempts.merge(stage, more, Integer::sum);
+        }
+    }
+
+    int all() {
+        return count(any -> true);
+    }
+
+    /** The attempts of one stage. */
+    int of(Job job, Stage stage) {
+        return attempts.getOrDefault(new StageOf(job.id(), stage.number()), 0);
+    }
+
+    /** The slots that a task of this stage cannot have. */
+    int takenFor(Job job, Stage stage) {
+        return count(other -> !shares(job, stage, other));
+    }
+
+    /** Those of {@link #takenFor} that no maps take. */
+    int takenByReducesFor(Job job, Stage stage) {
+        return count(other -> StageKind.of(other.number()) != StageKind.MAP && !shares(job, stage, other));
+    }
+
+    private static boolean shares(Job job, Stage stage, StageOf other) {
+        return other.job().equals(job.id())
+                && (stage.reads().contains(other.number())
+                        || job.graph().find(other.number()).reads().contains(stage.number()));
+    }
+
+    private int count(Predicate<StageOf> counted) {
+        int sum = 0;
+        for (Map.Entry<StageOf, Integer> stage : attempts.entrySet()) {
+            sum += counted.test(stage.getKey()) ? stage.getValue() : 0;
+        }
+        return sum;
+    }
+}
