@@ -35,6 +35,7 @@
     <module>dfs/client-jar</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
+    <module>client</module>
     <module>worker</module>
     <module>minicluster</module>
     <module>examples/jobs</module>
@@ -134,6 +135,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-dfs-hadoop</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,7 +32,7 @@ find_java() {
 is_current() { # stamp, modules
   [ -f "$1" ] || return 1
   local newer
-  newer=$(cd "$root" && find pom.xml framework coordination dfs web jobmaster worker minicluster examples/jobs ${2//,/ } \
+  newer=$(cd "$root" && find pom.xml framework coordination dfs web jobmaster client worker minicluster examples/jobs ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]
 }

@@ -32,6 +32,12 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-client</artifactId>
     </dependency>
+    <!-- The jobs of workflows refer to it. -->
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-kryo</artifactId>

@@ -6,12 +6,17 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.security.Secrets;
+import io.rondo.client.Rondo;
+import io.rondo.client.Submission;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.client.engine.Engine;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.EmbeddedZooKeeper;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
@@ -32,8 +37,6 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.server.JobMaster;
 import io.rondo.jobmaster.server.JobMasterSettings;
@@ -71,6 +74,7 @@ public final class MiniCluster implements AutoCloseable {
     private final RondoFileStore store;
     private final Storages storages;
     private final JobClient jobs;
+    private final Rondo client;
 
     /** @param data the cluster's directory; closed with the cluster */
     MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks) {
@@ -99,6 +103,7 @@ public final class MiniCluster implements AutoCloseable {
             for (int i = 0; i < shape.workers(); i++) {
                 startWorker(i);
             }
+            client = closer.add(Rondo.on(engine()));
         } catch (RuntimeException e) {
             close(); // stops the daemons that were already started
             throw e;
@@ -275,11 +280,31 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Submits a job and returns its id. */
     public String submit(TestJob job) {
-        try (LoadedProgram loaded = LoadedProgram.load(List.of(), job.program().getName())) {
-            JobPreparation preparation = new JobPreparation(store, storages::of, new PathResolution(true));
-            return jobs.submit(preparation.prepare(JobPreparation.Request.of(
-                    loaded, job.arguments(), job.files(), job.settings(), shape.settings(), job.overwrite())));
+        Submission submission = client.job(job.program(), job.arguments().toArray(String[]::new))
+                .files(job.files().toArray(Path[]::new));
+        for (Map.Entry<String, String> setting : job.settings().entrySet()) {
+            submission = submission.setting(setting.getKey(), setting.getValue());
         }
+        try {
+            return (job.overwrite() ? submission.overwrite() : submission)
+                    .submit()
+                    .id();
+        } catch (io.rondo.client.JobFailed e) {
+            throw e.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RondoException(ErrorKind.RETRYABLE, "interrupted", "The calling thread was interrupted.", e);
+        }
+    }
+
+    /** The cluster's client, for workflows and for code that takes one. It is closed with the cluster. */
+    public Rondo client() {
+        return client;
+    }
+
+    /** The cluster as the engine of a further client. Closing that leaves the cluster running. */
+    public Engine engine() {
+        return new ClusterEngine(store, storages, jobs, new PathResolution(true), shape.settings(), () -> {});
     }
 
     private void startWorker(int number) {

@@ -3,6 +3,7 @@ package io.rondo.minicluster;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.disk.DirectoryKind;
+import io.rondo.base.disk.ScratchDirectories;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -52,6 +52,7 @@ class ArchitectureTest {
             new Layer("dfs", "io.rondo.dfs.."),
             new Layer("web", "io.rondo.web.."),
             new Layer("jobmaster", "io.rondo.jobmaster.."),
+            new Layer("client", "io.rondo.client.."),
             new Layer("worker", "io.rondo.worker.."),
             new Layer("minicluster", "io.rondo.minicluster.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
@@ -107,6 +108,7 @@ class ArchitectureTest {
             "io.rondo.authority",
             "io.rondo.base",
             "io.rondo.benchmarks",
+            "io.rondo.client",
             "io.rondo.command",
             "io.rondo.compression",
             "io.rondo.coordination",
@@ -174,7 +176,7 @@ class ArchitectureTest {
                 .resideInAPackage("io.rondo.examples..")
                 .should()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages("java..", "io.rondo.api..", "io.rondo.examples.."));
+                .resideOutsideOfPackages("java..", "io.rondo.api..", "io.rondo.client", "io.rondo.examples.."));
     }
 
     /** The factories of the API create the engine's formats, and views decode text. */

@@ -16,6 +16,11 @@ public final class CounterNames {
             throw new IllegalArgumentException("The counter " + name + " is in the group " + group
                     + ", which is the engine's. Choose another group.");
         }
+        return joined(group, name);
+    }
+
+    /** The same for any group, to look a counter up. */
+    public static String joined(String group, String name) {
         return group + "." + (name.indexOf('.') < 0 ? name : name.replace(".", "\\."));
     }
 

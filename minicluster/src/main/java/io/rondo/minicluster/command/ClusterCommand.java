@@ -3,6 +3,7 @@ package io.rondo.minicluster.command;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Command;
 import io.rondo.command.SettingOptions;
 import java.util.Map;
@@ -23,7 +24,7 @@ abstract class ClusterCommand extends Command {
         return options;
     }
 
-    static Connection connect(CommandLine line) {
+    static ClusterEngine connect(CommandLine line) {
         Map<String, String> given = SettingOptions.given(line);
         if (line.hasOption("cluster")) {
             given.put(SettingKey.CLUSTER.key(), line.getOptionValue("cluster"));
@@ -32,6 +33,6 @@ abstract class ClusterCommand extends Command {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
         }
-        return Connection.open(given);
+        return ClusterEngine.connect(SettingOptions.with(given));
     }
 }

@@ -4,11 +4,7 @@ import io.rondo.command.Command.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -22,10 +18,9 @@ final class ExamplePrograms {
     record Example(String name, String programClass, String arguments, String purpose) {}
 
     private final Map<String, Example> examples = new TreeMap<>();
-    private final URL location;
 
     ExamplePrograms() {
-        location = ExamplePrograms.class.getClassLoader().getResource(LIST);
+        URL location = ExamplePrograms.class.getClassLoader().getResource(LIST);
         if (location == null) {
             throw new IllegalStateException("the examples' jar is not on the class path");
         }
@@ -56,19 +51,5 @@ final class ExamplePrograms {
                     Locale.ROOT, "  %-16s %-34s %s%n", example.name(), example.arguments(), example.purpose()));
         }
         return text.toString().stripTrailing();
-    }
-
-    /** The jar with the examples; empty if their classes are in a directory, as in an IDE. */
-    List<Path> jars() {
-        String text = location.toString();
-        if (!text.startsWith("jar:")) {
-            return List.of();
-        }
-        try {
-            Path jar = Path.of(new java.net.URI(text.substring("jar:".length(), text.indexOf('!'))));
-            return Files.isRegularFile(jar) ? List.of(jar) : List.of();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("not a path: " + text, e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -63,6 +64,28 @@ final class JobJson {
         fields.put("attempt", failure.attempt());
         fields.put("message", failure.message());
         return fields;
+    }
+
+    /** The end of a workflow, with all its jobs and the outputs that they have left. */
+    static String workflow(String name, WorkflowEnd end, List<ReportingEngine.Ended> jobs) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", name);
+        fields.put("state", end.state());
+        fields.put(
+                "outputs",
+                jobs.stream()
+                        .filter(job -> job.status().state() == JobState.SUCCEEDED)
+                        .flatMap(job -> job.outputs().stream())
+                        .map(OutputTarget::uri)
+                        .distinct()
+                        .toList());
+        fields.put(
+                "jobs",
+                jobs.stream().map(job -> fields(job.status(), job.outputs())).toList());
+        if (end.failure() != null) {
+            fields.put("failure", failure(end.failure()));
+        }
+        return Json.of(fields);
     }
 
     /** The id of a job that was submitted with {@code --detach}. */

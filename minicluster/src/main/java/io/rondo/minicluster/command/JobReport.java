@@ -3,6 +3,7 @@ package io.rondo.minicluster.command;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.command.ExitCode;
 import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
@@ -10,7 +11,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.minicluster.JobFailed;
 import io.rondo.plan.CounterNames;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -44,7 +44,7 @@ final class JobReport {
                     text.append("\n  ").append(output.name()).append(": ").append(readable(output.uri())));
             return text.toString();
         }
-        return JobFailed.describe(status);
+        return FailureText.of(status);
     }
 
     private static void append(StringBuilder text, String label, String value) {

@@ -1,16 +1,19 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.Engine;
 import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Kills the running job when the process ends early, by a signal or because user code in an embedded run calls {@code
+ * Kills the running jobs when the process ends early, by a signal or because user code in an embedded run calls {@code
  * System.exit}. So no partial output stays. Prints the reason and the document of {@code --json}, also without a job.
  */
 final class JobShutdownHook implements AutoCloseable {
@@ -19,9 +22,10 @@ final class JobShutdownHook implements AutoCloseable {
     private final Consumer<String> json;
     private final String interruption;
     private final Thread hook = new Thread(this::interrupted, "rondo-interruption");
-    private Connection connection;
-    private String job;
-    private List<OutputTarget> outputs = List.of();
+    private final Map<String, List<OutputTarget>> running = new LinkedHashMap<>();
+    private Engine engine;
+    private Runnable closing = () -> {};
+    private boolean workflow;
     private boolean over;
 
     private JobShutdownHook(Consumer<String> json, String interruption) {
@@ -41,13 +45,27 @@ final class JobShutdownHook implements AutoCloseable {
         return hook;
     }
 
-    synchronized void connected(Connection opened) {
-        connection = opened;
+    /** @param close removes temporary files and closes the engine */
+    synchronized void connected(Engine opened, Runnable close) {
+        engine = opened;
+        closing = close;
     }
 
-    synchronized void running(String id, List<OutputTarget> targets) {
-        job = id;
-        outputs = targets;
+    /** Says that the end of a job is not the end of the command. */
+    synchronized void runsWorkflow() {
+        workflow = true;
+    }
+
+    /** Starts a job. The hook waits meanwhile, so it misses none. */
+    synchronized String start(Engine.PreparedJob prepared) {
+        String job = prepared.start().get();
+        running.put(job, prepared.outputs());
+        return job;
+    }
+
+    synchronized void ended(String job) {
+        running.remove(job);
+        over |= !workflow;
     }
 
     synchronized void over() {
@@ -62,33 +80,46 @@ final class JobShutdownHook implements AutoCloseable {
         boolean signal = exitCaller == null;
         String reason = signal
                 ? interruption
-                : "The job's code called System.exit at " + exitCaller + (job == null ? ". A program" : ". A task")
+                : "The job's code called System.exit at " + exitCaller
+                        + (running.isEmpty() ? ". A program" : ". A task")
                         + " must not end its process: throw an exception instead.";
         System.err.println("\n" + reason);
-        int exit = signal ? SIGNALLED : (job == null ? ExitCode.BAD_USE : ExitCode.FAILED).number();
+        int exit = signal ? SIGNALLED : (running.isEmpty() ? ExitCode.BAD_USE : ExitCode.FAILED).number();
         String document = JobJson.endedEarly(signal, exit, reason);
         try {
-            if (job != null) {
-                connection.jobs().kill(job, reason);
-                JobStatus end = connection.jobs().await(job, status -> {});
-                document = JobJson.job(end, outputs);
-                System.err.println(end.job()
-                        + (end.state() == JobState.SUCCEEDED
-                                ? " had already succeeded; its output is complete."
-                                : " " + ProgressDisplay.word(end.state()) + "; no output was written."));
+            for (Map.Entry<String, List<OutputTarget>> job : running.entrySet()) {
+                Optional<JobStatus> end = kill(job.getKey(), reason);
+                if (end.isEmpty()) {
+                    return; // closing would wait for the same engine
+                }
+                if (!workflow) {
+                    document = JobJson.job(end.get(), job.getValue());
+                }
             }
-            if (connection != null) {
-                connection.close();
-            }
+            closing.run();
+        } finally {
+            json.accept(document);
+            Runtime.getRuntime().halt(exit);
+        }
+    }
+
+    private Optional<JobStatus> kill(String job, String reason) {
+        try {
+            engine.kill(job, reason);
+            JobStatus end = engine.await(job);
+            System.err.println(end.job()
+                    + (end.state() == JobState.SUCCEEDED
+                            ? " had already succeeded; its output is complete."
+                            : " " + ProgressDisplay.word(end.state()) + "; no output was written."));
+            return Optional.of(end);
         } catch (RondoException e) {
             System.err.println("The job could not be killed: " + e.getMessage()
-                    + (connection.embedded() || job == null
+                    + (engine.embedded()
                             ? ""
                             : " It may still run: bin/jobs kill " + job + " ends it, bin/jobs wait " + job
                                     + " waits."));
+            return Optional.empty();
         }
-        json.accept(document);
-        Runtime.getRuntime().halt(exit);
     }
 
     /** Finds the caller of System.exit on any thread; null if a signal ended the process. */

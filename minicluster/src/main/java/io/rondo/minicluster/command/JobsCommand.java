@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Json;
+import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -59,8 +60,8 @@ final class JobsCommand extends ClusterCommand {
         }
         boolean json = line.hasOption("json");
         try (JobShutdownHook hook = JobShutdownHook.guard(json ? this::print : document -> {}, interruption(words));
-                Connection connection = connect(line)) {
-            hook.connected(connection);
+                ClusterEngine connection = connect(line)) {
+            hook.connected(connection, connection::close);
             JobClient jobs = connection.jobs();
             switch (verb) {
                 case "list" -> {
@@ -129,7 +130,7 @@ final class JobsCommand extends ClusterCommand {
     /**
      * Drains a worker and waits until it can be stopped or is gone. Interrupting the wait does not cancel the order.
      */
-    private static void drain(Connection connection, String worker) throws InterruptedException {
+    private static void drain(ClusterEngine connection, String worker) throws InterruptedException {
         connection.jobs().drain(worker, true);
         String printed = "";
         while (true) {
@@ -149,7 +150,7 @@ final class JobsCommand extends ClusterCommand {
     }
 
     /** Repeats the request until the job is gone, since a new master does not know of requests to the last one. */
-    private static void remove(Connection connection, String job) throws InterruptedException {
+    private static void remove(ClusterEngine connection, String job) throws InterruptedException {
         connection.jobs().remove(job);
         try {
             while (true) {

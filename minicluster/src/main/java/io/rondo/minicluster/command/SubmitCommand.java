@@ -1,16 +1,23 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.client.Job;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobOptions;
+import io.rondo.client.Rondo;
+import io.rondo.client.Workflow;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.client.engine.Engine;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPlanner;
-import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
+import io.rondo.minicluster.EmbeddedEngine;
 import io.rondo.plan.Plans;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +35,7 @@ final class SubmitCommand extends Command {
         super(
                 "submit",
                 "JAR [MAIN-CLASS] [ARGS]",
-                "Runs a job program. The word examples in place of JAR stands for the examples. Without --cluster, and"
+                "Runs a job program or a workflow. The word examples in place of JAR stands for the examples. Without --cluster, and"
                         + " without rondo.cluster in the settings, the job runs in this process.");
     }
 
@@ -89,53 +96,114 @@ final class SubmitCommand extends Command {
         }
         try (JobShutdownHook interruption = JobShutdownHook.guard(
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
-                LoadedProgram program = LoadedProgram.load(words.classPath(), words.programClass());
-                Connection connection = Connection.open(engine)) {
-            interruption.connected(connection);
-            if (line.getArgList().get(0).equals(EXAMPLES)) { // none of them reads an argument later
-                Plans.defineWithAllArguments(program.program(), words.arguments());
+                URLClassLoader loader = LoadedProgram.classLoader(
+                        words.classPath(), Thread.currentThread().getContextClassLoader())) {
+            Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);
+            boolean workflow = Workflow.class.isAssignableFrom(type);
+            if (workflow) {
+                checkWorkflow(line, words);
+                interruption.runsWorkflow();
+            } else {
+                checkProgram(LoadedProgram.asProgram(type), line, words);
             }
-            job.putAll(connection.jobSettings());
-            JobPreparation.Request request = new JobPreparation.Request(
-                    program,
-                    words.jars(),
-                    words.arguments(),
-                    paths(line, "libjars"),
-                    paths(line, "files"),
-                    job,
-                    line.hasOption("overwrite"),
-                    connection.splitBytes(),
-                    connection.reducers(),
-                    System.getProperty("user.name"));
-            return runJob(connection, connection.preparation().prepare(request), line, interruption);
+            Engine opened = open(SettingOptions.with(engine));
+            ReportingEngine reporting =
+                    new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
+            try (Rondo rondo = Rondo.on(reporting)) {
+                interruption.connected(opened, rondo::close);
+                Run run = new Run(line, words, job, reporting, interruption);
+                return workflow
+                        ? runWorkflow(rondo, type.asSubclass(Workflow.class), run)
+                        : runJob(rondo, LoadedProgram.asProgram(type), run);
+            }
         }
     }
 
-    private ExitCode runJob(
-            Connection connection, JobSubmission submission, CommandLine line, JobShutdownHook interruption) {
-        boolean json = line.hasOption("json");
-        boolean quiet = line.hasOption("quiet") || json;
+    private static Engine open(Settings settings) {
+        return settings.has(SettingKey.CLUSTER)
+                ? ClusterEngine.connect(settings)
+                : new EmbeddedEngine.Provider().start(settings);
+    }
+
+    private static void checkProgram(Class<? extends Program> program, CommandLine line, Arguments words) {
+        if (line.getArgList().get(0).equals(EXAMPLES)) { // none of them reads an argument later
+            Plans.defineWithAllArguments(Plans.program(program), words.arguments());
+        }
+    }
+
+    /** Which arguments a workflow ignores is known only when it has ended, so misplaced options are told by name. */
+    private void checkWorkflow(CommandLine line, Arguments words) {
         if (line.hasOption("detach")) {
-            String job = connection.jobs().submit(submission);
-            interruption.over();
-            print(json ? JobJson.submitted(job) : job);
-            return ExitCode.SUCCEEDED;
+            throw new UsageException(
+                    "A workflow runs in this process and ends with it, so it cannot have --detach.", null);
         }
-        ProgressDisplay display = new ProgressDisplay(System.err, System.getenv("RONDO_TERMINAL") != null, quiet);
-        String job = connection.jobs().submit(submission);
-        interruption.running(job, submission.outputs());
-        JobStatus end = connection.jobs().await(job, display::show);
-        interruption.over();
-        display.end();
-        if (json) {
-            print(JobJson.job(end, submission.outputs()));
-        } else if (!quiet || end.state() != JobState.SUCCEEDED) {
-            System.err.println(JobReport.ending(end, submission.outputs()));
+        for (String word : words.arguments()) {
+            if (word.matches("-D(.+=.*)?")
+                    || (word.startsWith("--") && options().hasLongOption(word.replaceFirst("=.*", "")))) {
+                throw new UsageException(
+                        "Options of bin/submit stand before the program: bin/submit " + word + " …", null);
+            }
         }
-        return JobReport.exitCode(end);
     }
 
-    private record Arguments(List<Path> jars, List<Path> classPath, String programClass, List<String> arguments) {}
+    /** @param settings those of the program */
+    private record Run(
+            CommandLine line,
+            Arguments words,
+            Map<String, String> settings,
+            ReportingEngine engine,
+            JobShutdownHook interruption) {
+        String[] arguments() {
+            return words.arguments().toArray(new String[0]);
+        }
+
+        <T extends JobOptions<T>> T withOptions(JobOptions<T> plain) {
+            T all = plain.jars(words.classPath().toArray(new Path[0]))
+                    .files(paths(line, "files").toArray(new Path[0]));
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                all = all.setting(setting.getKey(), setting.getValue());
+            }
+            return line.hasOption("overwrite") ? all.overwrite() : all;
+        }
+    }
+
+    private ExitCode runJob(Rondo rondo, Class<? extends Program> program, Run run) throws InterruptedException {
+        boolean json = run.line().hasOption("json");
+        ExitCode exit = ExitCode.SUCCEEDED;
+        try {
+            Job job = run.withOptions(rondo.job(program, run.arguments())).submit();
+            if (run.line().hasOption("detach")) {
+                run.interruption().over();
+                print(json ? JobJson.submitted(job.id()) : job.id());
+                return exit;
+            }
+            job.await();
+        } catch (JobFailed e) {
+            exit = JobReport.exitCode(run.engine().endOf(e));
+            if (!json) {
+                System.err.println(e.getMessage());
+            }
+        }
+        if (json) {
+            ReportingEngine.Ended end = run.engine().ended().get(0);
+            print(JobJson.job(end.status(), end.outputs()));
+        }
+        return exit;
+    }
+
+    private ExitCode runWorkflow(Rondo rondo, Class<? extends Workflow> type, Run run) {
+        Workflow workflow = LoadedProgram.instantiate(type, run.words().classPath());
+        WorkflowEnd end = WorkflowEnd.run(workflow, run.withOptions(rondo), run.arguments(), run.engine());
+        run.interruption().over();
+        if (run.line().hasOption("json")) {
+            print(JobJson.workflow(type.getSimpleName(), end, run.engine().ended()));
+        } else if (!run.line().hasOption("quiet") || end.exit() != ExitCode.SUCCEEDED) {
+            System.err.println(end.text());
+        }
+        return end.exit();
+    }
+
+    private record Arguments(List<Path> classPath, String programClass, List<String> arguments) {}
 
     private static Arguments words(List<String> words, List<Path> libraries) {
         if (words.isEmpty()) {
@@ -147,21 +215,21 @@ final class SubmitCommand extends Command {
                 throw new UsageException("Name an example. The examples are:\n" + examples.list(), null);
             }
             String programClass = examples.find(words.get(1)).programClass();
-            return new Arguments(examples.jars(), libraries, programClass, words.subList(2, words.size()));
+            return new Arguments(libraries, programClass, words.subList(2, words.size()));
         }
         Path jar = Path.of(words.get(0));
         List<Path> classPath = new ArrayList<>(List.of(jar));
         classPath.addAll(libraries);
         String named = LoadedProgram.mainClass(jar);
         if (named != null) {
-            return new Arguments(List.of(jar), classPath, named, words.subList(1, words.size()));
+            return new Arguments(classPath, named, words.subList(1, words.size()));
         }
         if (words.size() == 1) {
             throw new UsageException(
                     "The jar " + jar + " names no Main-Class in its manifest, so name the program's class after it.",
                     null);
         }
-        return new Arguments(List.of(jar), classPath, words.get(1), words.subList(2, words.size()));
+        return new Arguments(classPath, words.get(1), words.subList(2, words.size()));
     }
 
     private static List<Path> paths(CommandLine line, String option) {

@@ -2,6 +2,7 @@ package io.rondo.minicluster.junit;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.client.Rondo;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import java.util.HashMap;
@@ -17,18 +18,19 @@ final class MiniClusterExtension implements ParameterResolver, AfterAllCallback 
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == MiniCluster.class;
+        Class<?> type = parameter.getParameter().getType();
+        return type == MiniCluster.class || type == Rondo.class;
     }
 
     @Override
-    public synchronized MiniCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    public synchronized Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (cluster == null) {
             MiniClusterTest shape = context.getRequiredTestClass().getAnnotation(MiniClusterTest.class);
             cluster = MiniCluster.start(MiniClusterSettings.small()
                     .with(shape.masters(), shape.nodes(), shape.workers())
                     .with(settings(shape.settings())));
         }
-        return cluster;
+        return parameter.getParameter().getType() == Rondo.class ? cluster.client() : cluster;
     }
 
     private static Settings settings(String... given) {

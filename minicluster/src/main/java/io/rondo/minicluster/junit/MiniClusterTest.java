@@ -8,7 +8,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * For JUnit 5 test classes: starts one minicluster for all tests of the class and passes it to parameters of type
- * {@code MiniCluster}. Files and settings of a single job are in its {@link io.rondo.api.local.TestJob}.
+ * {@code MiniCluster}, and its client to those of type {@code Rondo}.
+ * Files and settings of a single job are in its {@link io.rondo.api.local.TestJob}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

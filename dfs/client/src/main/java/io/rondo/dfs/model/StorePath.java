@@ -17,6 +17,9 @@ public record StorePath(List<String> names) {
     /** The engine's own directory, which listings hide. */
     public static final String ENGINE_DIRECTORY = "/.rondo";
 
+    /** Holds a directory for each running workflow. Jobs may write their outputs into these. */
+    public static final String TEMPORARY_DIRECTORY = ENGINE_DIRECTORY + "/temporary";
+
     /** Like HDFS's limits. They make each path fit into a message and bound the depth of the tree. */
     public static final int MAX_NAMES = 1_000;
 

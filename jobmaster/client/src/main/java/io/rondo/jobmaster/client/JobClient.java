@@ -34,8 +34,13 @@ public final class JobClient {
 
     /** Submits a job and returns its id. The same submission again returns the same job. */
     public String submit(JobSubmission submission) {
+        return submit(submission, TIMEOUT);
+    }
+
+    /** The same, with the time for which it is tried while no master answers. */
+    public String submit(JobSubmission submission, Duration timeout) {
         FaultPoint.CLIENT_SUBMITTING.reached();
-        String job = calls.call(ClientProtocol.SUBMIT, submission, TIMEOUT).job();
+        String job = calls.call(ClientProtocol.SUBMIT, submission, timeout).job();
         FaultPoint.CLIENT_SUBMITTED.reached();
         return job;
     }
@@ -44,14 +49,18 @@ public final class JobClient {
     public JobStatus await(String job, Consumer<JobStatus> progress) {
         long known = -1;
         while (true) {
-            JobStatus status = calls.call(
-                    ClientProtocol.WATCH, new ClientProtocol.WatchJob(job, known, PROGRESS_MILLIS), RETRY_TIMEOUT);
+            JobStatus status = watch(job, known, PROGRESS_MILLIS);
             known = status.version();
             progress.accept(status);
             if (status.state().isFinal()) {
                 return status;
             }
         }
+    }
+
+    /** The job's status as soon as its version is above {@code known}, or after {@code millis}. */
+    public JobStatus watch(String job, long known, long millis) {
+        return calls.call(ClientProtocol.WATCH, new ClientProtocol.WatchJob(job, known, millis), RETRY_TIMEOUT);
     }
 
     /** The newest jobs first. */

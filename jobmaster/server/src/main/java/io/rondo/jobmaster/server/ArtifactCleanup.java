@@ -18,7 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes from the store what clients have uploaded for jobs that are over or were never submitted.
+ * Removes from the store what clients have uploaded for jobs that are over or were never submitted, and the
+ * temporary outputs of clients that have died.
  *
  * <p>Files that a client still needs are kept: programs are in one directory for each day, and a client uses only that
  * of its own day. So if nothing was added to a directory for two days, only submitted jobs use it, or clients that have
@@ -29,6 +30,8 @@ final class ArtifactCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCleanup.class);
     private static final Duration PROGRAMS = Duration.ofDays(2);
     private static final Duration JOB_FILES = Duration.ofDays(1);
+    /** A client that is alive changes its temporary directory far more often. */
+    private static final Duration TEMPORARY = Duration.ofDays(1);
 
     private final FileStore store;
     private final Supplier<Set<String>> needed;
@@ -41,6 +44,9 @@ final class ArtifactCleanup {
 
     /** @param now in milliseconds since 1970 */
     void remove(long now) {
+        children(StorePath.TEMPORARY_DIRECTORY).stream()
+                .filter(directory -> isOlder(directory, TEMPORARY, now))
+                .forEach(directory -> tryDelete(store, directory.path(), true));
         List<PathStatus> programs = children(StorePath.ENGINE_DIRECTORY).stream()
                 .filter(directory -> Artifacts.isDirectory(directory.path()) && isOlder(directory, PROGRAMS, now))
                 .toList();

@@ -28,6 +28,12 @@ final class EngineDirectoryRules {
                 && path.names().get(1).equals(directory);
     }
 
+    /** Whether the path is directly in the directory of a workflow, whose mode says who may write there. */
+    static boolean isTemporaryOutput(StorePath path) {
+        return path.names().size() == 4
+                && StorePath.of(StorePath.TEMPORARY_DIRECTORY).contains(path);
+    }
+
     /** The engine counts as the owner of its directory and of those directly in it. */
     static InodeAttributes ofShared(InodeAttributes stored) {
         return new InodeAttributes(

@@ -37,7 +37,7 @@ final class OutputRules {
         requireSeparate(outputs);
         for (Target output : outputs) {
             StorePath path = place(output);
-            if (path.overlaps(NamespaceTree.ENGINE)) {
+            if (path.overlaps(NamespaceTree.ENGINE) && !EngineDirectoryRules.isTemporaryOutput(path)) {
                 throw RondoException.user(
                         "output-unusable",
                         "The output rondo:" + path + " would replace "

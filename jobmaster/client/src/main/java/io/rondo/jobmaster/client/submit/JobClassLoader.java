@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class JobClassLoader extends URLClassLoader {
     private static final List<String> SHARED =
-            List.of("io.rondo.api.", "io.rondo.plan.", "io.rondo.kryo.", "com.esotericsoftware.");
+            List.of("io.rondo.api.", "io.rondo.plan.", "io.rondo.client.", "io.rondo.kryo.", "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";
 
     static {

@@ -21,18 +21,23 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
      * {@code program-missing}, {@code program-unusable}.
      */
     public static LoadedProgram load(List<Path> jars, String className) {
+        URLClassLoader loader = classLoader(jars, Thread.currentThread().getContextClassLoader());
+        try {
+            return new LoadedProgram(instantiate(asProgram(find(className, jars, loader)), jars), loader);
+        } catch (RuntimeException e) {
+            closeQuietly(loader, e);
+            throw e;
+        }
+    }
+
+    /** Checks the jars, and loads from them as a task does. */
+    public static URLClassLoader classLoader(List<Path> jars, ClassLoader parent) {
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             checkJar(jar);
             urls.add(url(jar));
         }
-        URLClassLoader loader = new JobClassLoader(urls, Thread.currentThread().getContextClassLoader());
-        try {
-            return new LoadedProgram(instantiate(className, jars, loader), loader);
-        } catch (RuntimeException e) {
-            closeQuietly(loader, e);
-            throw e;
-        }
+        return new JobClassLoader(urls, parent);
     }
 
     /** The class named by the jar's manifest as {@code Main-Class}, or null. */
@@ -78,21 +83,41 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
         }
     }
 
-    private static Program instantiate(String className, List<Path> jars, URLClassLoader loader) {
+    /** Loads and initialises a class. {@code jars} are named in errors. */
+    public static Class<?> find(String className, List<Path> jars, ClassLoader loader) {
+        return explained(className, jars, loader, () -> Class.forName(className, true, loader));
+    }
+
+    /** Throws USER {@code program-unusable} if the class is no program. */
+    public static Class<? extends Program> asProgram(Class<?> type) {
+        if (!Program.class.isAssignableFrom(type)) {
+            throw RondoException.user(
+                    "program-unusable",
+                    "The class " + type.getName() + " does not implement io.rondo.api.Program. Name the class whose"
+                            + " define method describes the job.");
+        }
+        return type.asSubclass(Program.class);
+    }
+
+    /** Calls the constructor without parameters. {@code jars} are named in errors. */
+    public static <T> T instantiate(Class<T> type, List<Path> jars) {
+        return explained(type.getName(), jars, type.getClassLoader(), () -> {
+            var constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        });
+    }
+
+    private interface Reflection<T> {
+        T get() throws ReflectiveOperationException;
+    }
+
+    private static <T> T explained(String className, List<Path> jars, ClassLoader loader, Reflection<T> reflection) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
         try {
-            Class<?> type = Class.forName(className, true, loader);
-            if (!Program.class.isAssignableFrom(type)) {
-                throw RondoException.user(
-                        "program-unusable",
-                        "The class " + className + " does not implement io.rondo.api.Program. Name the class whose"
-                                + " define method describes the job.");
-            }
-            var constructor = type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return (Program) constructor.newInstance();
+            return reflection.get();
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
             String missing = e.getMessage() == null ? className : e.getMessage().replace('/', '.');
             throw RondoException.user(

@@ -1,4 +1,4 @@
-package io.rondo.minicluster;
+package io.rondo.base.disk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -6,10 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Makes temporary directories on a disk. The default directory may be in memory, where spills would not save any. */
-final class ScratchDirectories {
+public final class ScratchDirectories {
     private ScratchDirectories() {}
 
-    static Path make(String name) {
+    /** Makes a directory with {@code name} in its name. */
+    public static Path make(String name) {
         try {
             return Files.createTempDirectory(root(), "rondo-" + name + "-");
         } catch (IOException e) {
@@ -17,7 +18,8 @@ final class ScratchDirectories {
         }
     }
 
-    private static Path root() {
+    /** The directory in which they are made. */
+    public static Path root() {
         Path usual = Path.of(System.getProperty("java.io.tmpdir"));
         Path onDisk = Path.of("/var/tmp");
         try {

@@ -1,0 +1,226 @@
+package io.rondo.client;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.Serializable;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Encodes a lambda with what it captures. A captured variable has lost its type arguments, so containers and records are
+ * taken apart here, and each value in them goes through the codec of its own class.
+ */
+final class CaptureWriter {
+    private static final int MAX_DEPTH = 200;
+
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final DataOutputStream out = new DataOutputStream(bytes);
+    private final ByteOutput buffer = new ByteOutput(256);
+    private final Map<Class<?>, Integer> classes = new HashMap<>();
+    private final Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
+    private final Map<Class<?>, RecordComponent[]> components = new HashMap<>();
+    private int depth;
+
+    private CaptureWriter() {}
+
+    /** @throws IllegalPlan if a captured value cannot be encoded */
+    static byte[] encode(Object lambda) throws IOException {
+        CaptureWriter writer = new CaptureWriter();
+        writer.write(lambda);
+        return writer.bytes.toByteArray();
+    }
+
+    private void write(Object value) throws IOException {
+        if (value == null) {
+            begin(CaptureKind.NULL);
+            return;
+        }
+        if (++depth > MAX_DEPTH) {
+            throw refusal(value, "It contains itself, or is nested more than " + MAX_DEPTH + " deep.", null);
+        }
+        try {
+            writeByKind(value);
+        } catch (IllegalPlan e) {
+            throw e;
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw refusal(value, e + ".", e);
+        }
+        depth--;
+    }
+
+    private void writeByKind(Object value) throws IOException, ReflectiveOperationException {
+        if (value instanceof Jobs || value instanceof Job) {
+            throw refusal(value, "Only the client runs jobs.", null);
+        } else if (value.getClass().isHidden()) {
+            writeLambda(value);
+        } else if (value instanceof Record) {
+            writeRecord(value);
+        } else if (value instanceof Object[] array) {
+            begin(CaptureKind.ARRAY);
+            writeClass(array.getClass().getComponentType());
+            writeAll(array);
+        } else if (value instanceof Collection<?> collection) {
+            writeCollection(collection);
+        } else if (value instanceof Map<?, ?> map) {
+            writeMap(map);
+        } else if (value instanceof Optional<?> optional) {
+            begin(CaptureKind.OPTIONAL);
+            write(optional.orElse(null));
+        } else if (value instanceof Class<?> type) {
+            begin(CaptureKind.CLASS);
+            writeClass(type);
+        } else if (value instanceof Path path) {
+            begin(CaptureKind.PATH);
+            write(path.toString());
+        } else if (value instanceof Pattern pattern) {
+            begin(CaptureKind.PATTERN);
+            write(pattern.pattern());
+            out.writeInt(pattern.flags());
+        } else {
+            writeWithCodec(value);
+        }
+    }
+
+    private void writeLambda(Object value) throws IOException, ReflectiveOperationException {
+        if (!(value instanceof Serializable)) {
+            throw refusal(value, "It is a lambda whose interface is not Serializable.", null);
+        }
+        Method replacement = value.getClass().getDeclaredMethod("writeReplace");
+        replacement.setAccessible(true);
+        SerializedLambda lambda = (SerializedLambda) replacement.invoke(value);
+        begin(CaptureKind.LAMBDA);
+        writeClass(Class.forName(
+                lambda.getCapturingClass().replace('/', '.'),
+                false,
+                value.getClass().getClassLoader()));
+        out.writeUTF(lambda.getFunctionalInterfaceClass());
+        out.writeUTF(lambda.getFunctionalInterfaceMethodName());
+        out.writeUTF(lambda.getFunctionalInterfaceMethodSignature());
+        out.writeInt(lambda.getImplMethodKind());
+        out.writeUTF(lambda.getImplClass());
+        out.writeUTF(lambda.getImplMethodName());
+        out.writeUTF(lambda.getImplMethodSignature());
+        out.writeUTF(lambda.getInstantiatedMethodType());
+        writeAll(IntStream.range(0, lambda.getCapturedArgCount())
+                .mapToObj(lambda::getCapturedArg)
+                .toArray());
+    }
+
+    private void writeRecord(Object value) throws IOException, ReflectiveOperationException {
+        begin(CaptureKind.RECORD);
+        writeClass(value.getClass());
+        RecordComponent[] all = components.computeIfAbsent(value.getClass(), Class::getRecordComponents);
+        out.writeInt(all.length);
+        for (RecordComponent component : all) {
+            component.getAccessor().setAccessible(true);
+            write(component.getAccessor().invoke(value));
+        }
+    }
+
+    private void writeCollection(Collection<?> collection) throws IOException {
+        begin(CaptureKind.COLLECTION);
+        if (collection instanceof SortedSet<?> sorted) {
+            writeContainer(collection, TreeSet.class, sorted.comparator());
+        } else if (collection instanceof PriorityQueue<?> queue) {
+            writeContainer(collection, PriorityQueue.class, queue.comparator());
+        } else {
+            writeContainer(collection, collection instanceof Set ? LinkedHashSet.class : ArrayList.class, null);
+        }
+        writeAll(collection.toArray());
+    }
+
+    private void writeMap(Map<?, ?> map) throws IOException {
+        begin(CaptureKind.MAP);
+        if (map instanceof SortedMap<?, ?> sorted) {
+            writeContainer(map, TreeMap.class, sorted.comparator());
+        } else {
+            writeContainer(map, LinkedHashMap.class, null);
+        }
+        writeAll(map.entrySet().stream()
+                .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()))
+                .toArray());
+    }
+
+    /**
+     * A container keeps its class if that is a public one of the JDK, since the variable may have that type. The usual
+     * class is preferred where it fits, because it keeps the order of iteration the same in all tasks.
+     */
+    private void writeContainer(Object container, Class<?> usual, Comparator<?> order) throws IOException {
+        Class<?> own = container.getClass();
+        boolean keep = !own.isAssignableFrom(usual)
+                && own.getName().startsWith("java.")
+                && Modifier.isPublic(own.getModifiers())
+                && Arrays.stream(own.getConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
+        writeClass(keep ? own : usual);
+        write(order);
+    }
+
+    private void writeWithCodec(Object value) throws IOException {
+        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        buffer.position = 0;
+        try {
+            codecs.computeIfAbsent(type, key -> Codecs.value(DataType.of(key))).write(value, buffer);
+        } catch (RuntimeException e) {
+            throw refusal(value, e.getMessage(), e);
+        }
+        begin(CaptureKind.CODEC);
+        writeClass(type);
+        out.writeInt(buffer.position);
+        out.write(buffer.bytes, 0, buffer.position);
+    }
+
+    private void begin(CaptureKind kind) throws IOException {
+        out.writeByte(kind.ordinal());
+    }
+
+    private void writeAll(Object[] values) throws IOException {
+        out.writeInt(values.length);
+        for (Object value : values) {
+            write(value);
+        }
+    }
+
+    /** A class has a number, which its name follows the first time. */
+    private void writeClass(Class<?> type) throws IOException {
+        boolean first = classes.putIfAbsent(type, classes.size()) == null;
+        out.writeShort(classes.get(type));
+        if (first) {
+            out.writeUTF(type.descriptorString());
+        }
+    }
+
+    private static IllegalPlan refusal(Object value, String why, Exception cause) {
+        return new IllegalPlan(
+                "The lambda captures a " + value.getClass().getTypeName() + ", which cannot be sent to tasks. " + why
+                        + " Make it inside the lambda, or copy what is needed to local variables: a lambda that uses a field"
+                        + " captures the whole object.",
+                cause);
+    }
+}

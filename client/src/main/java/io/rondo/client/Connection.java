@@ -1,0 +1,118 @@
+package io.rondo.client;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.client.engine.Engine;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.LoadedProgram;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** What all jobs of one client share: the engine, the threads that follow jobs, and temporary files. */
+final class Connection implements AutoCloseable {
+    private final Engine engine;
+    private final JobJars jars;
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("client"));
+    private volatile boolean closed;
+
+    Connection(Engine engine) {
+        this.engine = engine;
+        this.jars = new JobJars(engine.embedded());
+    }
+
+    Engine engine() {
+        requireOpen();
+        return engine;
+    }
+
+    JobJars jars() {
+        return jars;
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("This client of Rondo is closed.");
+        }
+    }
+
+    /** Work with the engine or with files. */
+    interface Call<T> {
+        T get() throws IOException;
+    }
+
+    /** Does the work, and reports its failure as the client's callers expect it. */
+    <T> T call(Call<T> call) throws JobFailed, InterruptedException {
+        requireOpen();
+        try {
+            return call.get();
+        } catch (IllegalPlan e) {
+            throw JobFailed.of(e);
+        } catch (RondoException e) {
+            throw JobFailed.of(null, e);
+        } catch (IOException | UncheckedIOException e) {
+            throw JobFailed.of(
+                    null,
+                    new RondoException(ErrorKind.RESOURCE, "file-unusable", "The client cannot use a file: " + e, e));
+        }
+    }
+
+    Job submit(LoadedProgram program, List<String> arguments, List<Path> code, Options options) {
+        JobPreparation.Request plain = JobPreparation.Request.of(
+                program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.overwriting());
+        int own = Math.min(1, code.size());
+        JobPreparation.Request request = new JobPreparation.Request(
+                program,
+                code.subList(0, own),
+                arguments,
+                code.subList(own, code.size()),
+                plain.files(),
+                plain.settings(),
+                plain.overwrite(),
+                plain.splitBytes(),
+                plain.reducers(),
+                plain.user());
+        return new SubmittedJob(this, start(engine.prepare(request)));
+    }
+
+    /** An interrupt is kept for later: the engine may have the job by then, and nobody would know its id. */
+    private String start(Engine.PreparedJob job) {
+        try {
+            return CompletableFuture.supplyAsync(job.start(), this::execute).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Runs a task on a thread that is interrupted when the client is closed. */
+    synchronized void execute(Runnable task) {
+        requireOpen();
+        threads.execute(task);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+        }
+        threads.shutdownNow();
+        boolean interrupted = Thread.interrupted(); // an interrupted thread could not call the engine
+        try (jars) {
+            engine.close();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.rondo.client;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.LocalDirectory;
+import io.rondo.jobmaster.client.submit.JobPlanner;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Finds the jars that go with a job, and makes those that do not exist as files. Thread-safe. */
+final class JobJars implements AutoCloseable {
+    /** Equal classes give equal jars, which a cluster stores once. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private final boolean embedded;
+    private LocalDirectory directory;
+    private boolean closed;
+
+    JobJars(boolean embedded) {
+        this.embedded = embedded;
+    }
+
+    /** The given jars and class directories, after that of the program unless it is among them or tasks see it anyway. */
+    List<Path> of(Class<?> program, List<Path> given) throws IOException {
+        if (embedded && given.isEmpty() && isOnClassPath(program)) {
+            return List.of();
+        }
+        List<Path> classPath = new ArrayList<>(given);
+        given.forEach(jar -> JobPlanner.requireReadable("libjars", jar));
+        Optional<Path> own = location(program);
+        if (own.isPresent() && !contains(given, own.get())) {
+            classPath.add(0, own.get());
+        }
+        if (classPath.isEmpty()) {
+            throw RondoException.user(
+                    "jar-missing",
+                    "The class " + program.getName()
+                            + " comes from no jar or directory of this machine. Name a jar that has it with jars(…).");
+        }
+        List<Path> jars = new ArrayList<>();
+        for (Path entry : classPath) {
+            jars.add(Files.isDirectory(entry) ? packed(entry) : entry);
+        }
+        return jars;
+    }
+
+    private static boolean contains(List<Path> paths, Path wanted) throws IOException {
+        for (Path path : paths) {
+            if (Files.isSameFile(path, wanted)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOnClassPath(Class<?> type) {
+        try {
+            return Class.forName(type.getName(), false, JobJars.class.getClassLoader()) == type;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    private static Optional<Path> location(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        URL url = source == null ? null : source.getLocation();
+        if (url == null || !url.getProtocol().equals("file")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Path.of(url.toURI())).filter(Files::exists);
+        } catch (URISyntaxException e) { // some loaders do not escape spaces
+            return Optional.of(Path.of(url.getPath())).filter(Files::exists);
+        }
+    }
+
+    /** A directory is packed again only if a file in it has changed. */
+    private synchronized Path packed(Path classes) throws IOException {
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(classes, FileVisitOption.FOLLOW_LINKS)) {
+            files = all.filter(Files::isRegularFile).sorted().toList();
+        }
+        StringBuilder state = new StringBuilder();
+        for (Path file : files) {
+            state.append(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
+        }
+        Path jar =
+                file("classes-" + UUID.nameUUIDFromBytes(state.toString().getBytes(StandardCharsets.UTF_8)) + ".jar");
+        if (!Files.exists(jar)) {
+            Path partial = file("partial");
+            try (ZipOutputStream out = open(partial)) {
+                for (Path file : files) {
+                    out.putNextEntry(entry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
+                    Files.copy(file, out);
+                }
+            }
+            Files.move(partial, jar);
+        }
+        return jar;
+    }
+
+    /** Makes a jar of one resource, which the caller {@linkplain #remove removes}. */
+    Path withResource(String name, byte[] content) throws IOException {
+        Path jar = file(UUID.randomUUID() + ".jar");
+        try (ZipOutputStream out = open(jar)) {
+            out.putNextEntry(entry(name));
+            out.write(content);
+        }
+        return jar;
+    }
+
+    synchronized void remove(Path jar) {
+        directory.remove(jar.getFileName().toString());
+    }
+
+    private static ZipOutputStream open(Path jar) throws IOException {
+        ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
+        out.setLevel(Deflater.BEST_SPEED);
+        return out;
+    }
+
+    private static ZipEntry entry(String name) {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(ENTRY_TIME);
+        return entry;
+    }
+
+    private synchronized Path file(String name) throws IOException {
+        if (closed) {
+            throw new IOException("the client is closed");
+        }
+        if (directory == null) {
+            directory = LocalDirectory.make();
+        } else if (!Files.isDirectory(directory.path())) { // systems remove temporary files after some idle days
+            directory.close();
+            directory = LocalDirectory.make();
+        }
+        return directory.path().resolve(name);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (directory != null) {
+            directory.close();
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.rondo.client;
+
+import java.nio.file.Path;
+
+/**
+ * What the options of {@code bin/submit} say about jobs. Each method returns a changed copy.
+ *
+ * @param <T> the type that has the options
+ */
+public interface JobOptions<T> {
+    /** Adds jars or class directories that tasks need, like {@code --libjars}. That of the program itself is found. */
+    T jars(Path... jars);
+
+    /** Adds files for {@code TaskContext.file}, like {@code --files}. */
+    T files(Path... files);
+
+    /** Adds a setting, like {@code -D}: of the engine if its name begins with {@code rondo.}, else of the program. */
+    T setting(String name, String value);
+
+    /** Replaces outputs that exist, at the moment of the commit. */
+    T overwrite();
+}

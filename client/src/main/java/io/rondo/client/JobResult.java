@@ -1,0 +1,21 @@
+package io.rondo.client;
+
+import io.rondo.plan.CounterNames;
+import java.util.Map;
+
+/**
+ * A job that has succeeded.
+ *
+ * @param job its id
+ * @param counters by {@code group.name}; each task counts once, however often it ran
+ */
+public record JobResult(String job, Map<String, Long> counters) {
+    public JobResult {
+        counters = Map.copyOf(counters);
+    }
+
+    /** A counter's sum; 0 if nobody has counted. */
+    public long counter(String group, String name) {
+        return counters.getOrDefault(CounterNames.joined(group, name), 0L);
+    }
+}

@@ -1,0 +1,109 @@
+package io.rondo.client;
+
+import io.rondo.api.Args;
+import io.rondo.api.Program;
+import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.submit.LoadedProgram;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs the jobs of a client or of one workflow, each with the same options. */
+class JobRunner implements Jobs {
+    /** How long an interrupted thread waits for the job that it has killed, whose files are removed next. */
+    private static final Duration ABORT = Duration.ofSeconds(30);
+
+    private final Connection connection;
+    private final Options options;
+
+    JobRunner(Connection connection, Options options) {
+        this.connection = connection;
+        this.options = options;
+    }
+
+    @Override
+    public Jobs jars(Path... jars) {
+        return new JobRunner(connection, options.jars(jars));
+    }
+
+    @Override
+    public Jobs files(Path... files) {
+        return new JobRunner(connection, options.files(files));
+    }
+
+    @Override
+    public Jobs setting(String name, String value) {
+        return new JobRunner(connection, options.setting(name, value));
+    }
+
+    @Override
+    public Jobs overwrite() {
+        return new JobRunner(connection, options.overwrite());
+    }
+
+    @Override
+    public JobResult run(Class<? extends Program> program, String... args) throws JobFailed, InterruptedException {
+        return finish(new ProgramSubmission(connection, program, List.of(args), options).submit());
+    }
+
+    @Override
+    public JobResult run(PortableProgram program) throws JobFailed, InterruptedException {
+        return runLambda(new LambdaProgram(), program);
+    }
+
+    private JobResult runLambda(LambdaProgram program, Object lambda) throws JobFailed, InterruptedException {
+        Class<?> owner = lambda.getClass().getNestHost();
+        byte[] encoded = connection.call(() -> CaptureWriter.encode(lambda));
+        List<Path> resources = LambdaProgram.fitsArgument(encoded)
+                ? List.of()
+                : List.of(connection.call(() -> connection.jars().withResource(LambdaProgram.RESOURCE, encoded)));
+        try {
+            return finish(connection.call(() -> {
+                List<Path> jars = new ArrayList<>(connection.jars().of(owner, options.classPath()));
+                jars.addAll(resources);
+                try (LoadedProgram loaded =
+                        new LoadedProgram(program, LoadedProgram.classLoader(resources, owner.getClassLoader()))) {
+                    return connection.submit(loaded, LambdaProgram.arguments(owner, encoded), jars, options);
+                }
+            }));
+        } finally {
+            resources.forEach(connection.jars()::remove);
+        }
+    }
+
+    private static JobResult finish(Job job) throws JobFailed, InterruptedException {
+        try {
+            return job.await();
+        } catch (InterruptedException e) {
+            try {
+                job.kill("The thread that waited for it was interrupted.");
+                job.await(ABORT);
+            } catch (JobFailed | RondoException | IllegalStateException end) {
+                e.addSuppressed(end);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void checkOutput(String path) throws JobFailed, InterruptedException {
+        boolean exists = connection.call(() -> {
+            String uri = connection.engine().paths().uri(path);
+            return connection.engine().storage(uri).stat(uri).isPresent();
+        });
+        if (exists && !options.overwriting()) {
+            throw JobFailed.of(
+                    null,
+                    RondoException.user(
+                            "output-exists",
+                            "The output " + path + " exists already and nothing in it was touched. Choose"
+                                    + " another, remove it, or give --overwrite."));
+        }
+    }
+
+    @Override
+    public void runWorkflow(Workflow workflow, String... args) throws Exception {
+        workflow.run(new JobRunner(connection, options), new Args(List.of(args)));
+    }
+}

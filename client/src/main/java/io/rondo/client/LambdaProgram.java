@@ -1,0 +1,67 @@
+package io.rondo.client;
+
+import io.rondo.api.Args;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.plan.codec.NoCodecException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLConnection;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The program of all jobs that are lambdas. The encoded lambda is an argument if it is small, and else a resource in a
+ * jar of its own, so engines run it like any program. The client defines the decoded copy too, and so refuses what tasks
+ * could not decode.
+ */
+final class LambdaProgram implements Program {
+    static final String RESOURCE = "META-INF/rondo/lambda";
+
+    /** Arguments are kept in the master's journal and memory. */
+    private static final int MAX_ARGUMENT_BYTES = 6 << 10;
+
+    static boolean fitsArgument(byte[] lambda) {
+        return lambda.length <= MAX_ARGUMENT_BYTES;
+    }
+
+    static List<String> arguments(Class<?> owner, byte[] lambda) {
+        return List.of(
+                owner.getSimpleName(),
+                fitsArgument(lambda) ? Base64.getEncoder().encodeToString(lambda) : RESOURCE);
+    }
+
+    @Override
+    public void define(Plan plan, Args args) throws IOException {
+        String name = args.get(0);
+        Object lambda = decode(args.get(1));
+        try {
+            ((PortableProgram) lambda).define(plan);
+        } catch (IllegalPlan | NoCodecException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalPlan(name + " failed to describe its job: " + e, e);
+        }
+        try {
+            plan.name(name);
+        } catch (IllegalPlan expected) {
+            // The lambda has named the job itself.
+        }
+    }
+
+    private static Object decode(String argument) throws IOException {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        if (!argument.equals(RESOURCE)) {
+            return CaptureReader.decode(Base64.getDecoder().decode(argument), loader);
+        }
+        // The JDK shares cached jars among loaders, and closes them with the first.
+        URLConnection resource =
+                Objects.requireNonNull(loader.getResource(RESOURCE), RESOURCE).openConnection();
+        resource.setUseCaches(false);
+        try (InputStream in = resource.getInputStream()) {
+            return CaptureReader.decode(in.readAllBytes(), loader);
+        }
+    }
+}

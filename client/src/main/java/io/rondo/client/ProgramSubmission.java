@@ -1,0 +1,44 @@
+package io.rondo.client;
+
+import io.rondo.api.Program;
+import io.rondo.jobmaster.client.submit.LoadedProgram;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A program's class with its arguments and options. */
+record ProgramSubmission(
+        Connection connection, Class<? extends Program> program, List<String> arguments, Options options)
+        implements Submission {
+
+    @Override
+    public Submission jars(Path... jars) {
+        return new ProgramSubmission(connection, program, arguments, options.jars(jars));
+    }
+
+    @Override
+    public Submission files(Path... files) {
+        return new ProgramSubmission(connection, program, arguments, options.files(files));
+    }
+
+    @Override
+    public Submission setting(String name, String value) {
+        return new ProgramSubmission(connection, program, arguments, options.setting(name, value));
+    }
+
+    @Override
+    public Submission overwrite() {
+        return new ProgramSubmission(connection, program, arguments, options.overwrite());
+    }
+
+    @Override
+    public Job submit() throws JobFailed, InterruptedException {
+        return connection.call(() -> {
+            List<Path> jars = connection.jars().of(program, options.classPath());
+            try (LoadedProgram loaded = new LoadedProgram(
+                    LoadedProgram.instantiate(program, jars),
+                    LoadedProgram.classLoader(List.of(), program.getClassLoader()))) {
+                return connection.submit(loaded, arguments, jars, options);
+            }
+        });
+    }
+}

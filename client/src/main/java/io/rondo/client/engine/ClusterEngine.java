@@ -1,0 +1,115 @@
+package io.rondo.client.engine;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.PathResolution;
+import io.rondo.plan.storage.Storage;
+import java.time.Duration;
+
+/** Rondo's own engine: masters and a store, in other processes or in this one. */
+public final class ClusterEngine implements Engine {
+    private static final Duration FAILOVER = Duration.ofMinutes(1);
+
+    private final FileStore store;
+    private final Storages storages;
+    private final JobClient jobs;
+    private final PathResolution paths;
+    private final Settings settings;
+    private final Runnable closing;
+    private volatile boolean hasSubmitted;
+
+    /** @param closing releases what the engine owns; it may be called twice */
+    public ClusterEngine(
+            FileStore store,
+            Storages storages,
+            JobClient jobs,
+            PathResolution paths,
+            Settings settings,
+            Runnable closing) {
+        this.store = store;
+        this.storages = storages;
+        this.jobs = jobs;
+        this.paths = paths;
+        this.settings = settings;
+        this.closing = closing;
+    }
+
+    /** Connects to the masters in {@code rondo.cluster}. Throws if none answers, or if this client is refused. */
+    public static ClusterEngine connect(Settings settings) {
+        RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
+                .mustAnswer();
+        return new ClusterEngine(
+                remote.store(),
+                new Storages(remote.store()),
+                JobClient.connect(remote.addresses(), remote.rpc()),
+                new PathResolution(false, remote.addresses()),
+                settings,
+                remote::close);
+    }
+
+    /** The master's other calls, such as listing jobs and workers. */
+    public JobClient jobs() {
+        return jobs;
+    }
+
+    @Override
+    public Settings settings() {
+        return settings;
+    }
+
+    @Override
+    public boolean embedded() {
+        return paths.local();
+    }
+
+    @Override
+    public PathResolution paths() {
+        return paths;
+    }
+
+    @Override
+    public Storage storage(String uri) {
+        return storages.of(uri);
+    }
+
+    @Override
+    public PreparedJob prepare(JobPreparation.Request request) {
+        JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(request);
+        return new PreparedJob(submission.outputs(), () -> submit(submission));
+    }
+
+    /** The first job learns soon that no master leads. Later ones wait longer, since a workflow would lose its work. */
+    private String submit(JobSubmission submission) {
+        String job = hasSubmitted ? jobs.submit(submission, FAILOVER) : jobs.submit(submission);
+        hasSubmitted = true;
+        return job;
+    }
+
+    @Override
+    public JobStatus watch(String job, long known, long millis) {
+        return jobs.watch(job, known, millis);
+    }
+
+    @Override
+    public void kill(String job, String reason) {
+        jobs.kill(job, reason);
+    }
+
+    @Override
+    public TemporaryDirectory temporaryDirectory() {
+        return embedded() ? LocalDirectory.make() : new StoreDirectory(store);
+    }
+
+    @Override
+    public void close() {
+        closing.run();
+    }
+}

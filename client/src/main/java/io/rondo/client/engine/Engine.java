@@ -1,0 +1,63 @@
+package io.rondo.client.engine;
+
+import io.rondo.base.config.Settings;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.PathResolution;
+import io.rondo.plan.storage.Storage;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Runs single jobs. The client builds all else on it: lambdas and workflows arrive here as programs with arguments and
+ * jars. Thread-safe. Calls block, end when their thread is interrupted, and throw {@link RondoException}.
+ */
+public interface Engine extends AutoCloseable {
+    /** The settings of jobs that do not give their own. */
+    Settings settings();
+
+    /** Whether tasks run in this process and see its class path. */
+    boolean embedded();
+
+    /** How the paths of programs become URIs. */
+    PathResolution paths();
+
+    /** The storage through which the client reads a URI. */
+    Storage storage(String uri);
+
+    /**
+     * Defines and checks a job. The request's class loader is closed once the job has started; its jars stay until the
+     * job ends or the client is closed. Whoever defines the program must make a loader of these jars the thread's context
+     * class loader.
+     */
+    PreparedJob prepare(JobPreparation.Request request);
+
+    /**
+     * A job that does not run yet.
+     *
+     * @param start starts the job and returns its id. It runs no user code on the calling thread, since a signal waits for it.
+     */
+    record PreparedJob(List<OutputTarget> outputs, Supplier<String> start) {}
+
+    /** The job's status as soon as its version is above {@code known}, or after {@code millis}. Versions are not negative. */
+    JobStatus watch(String job, long known, long millis);
+
+    /** Asks for a job's abort, and does not wait for it. Has no effect on a job that has ended. */
+    void kill(String job, String reason);
+
+    /** Makes a directory in which tasks can write and read. */
+    TemporaryDirectory temporaryDirectory();
+
+    /** Waits for a job's end. */
+    default JobStatus await(String job) {
+        JobStatus status = watch(job, -1, 0);
+        while (!status.state().isFinal()) {
+            status = watch(job, status.version(), 1_000);
+        }
+        return status;
+    }
+
+    @Override
+    void close();
+}
