@@ -23,6 +23,7 @@
     <module>framework/api</module>
     <module>framework/kryo</module>
     <module>framework/compression</module>
+    <module>framework/formats</module>
     <module>framework/base</module>
     <module>framework/authority</module>
     <module>framework/command</module>
@@ -61,11 +62,13 @@
 
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.12.2</assertj.version>
+    <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-cli.version>1.9.0</commons-cli.version>
     <curator.version>5.9.0</curator.version>
     <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <grpc.version>1.82.4</grpc.version>
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
@@ -77,6 +80,7 @@
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.135.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
+    <parquet.version>1.15.2</parquet.version> <!-- Spark's, so that the formats run there too -->
     <protobuf.version>4.32.1</protobuf.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.7</snappy.version>
@@ -100,6 +104,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-compression</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-formats</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -227,6 +236,21 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-hadoop</artifactId>
+        <version>${parquet.version}</version>
       </dependency>
       <dependency>
         <groupId>com.esotericsoftware</groupId>

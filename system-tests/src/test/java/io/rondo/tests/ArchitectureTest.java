@@ -44,6 +44,7 @@ class ArchitectureTest {
                     "io.rondo.plan..",
                     "io.rondo.kryo..",
                     "io.rondo.compression..",
+                    "io.rondo.formats..",
                     "io.rondo.base..",
                     "io.rondo.authority..",
                     "io.rondo.command..",
@@ -65,7 +66,13 @@ class ArchitectureTest {
                     "io.rondo.coordination.zookeeper"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
             new Confinement("Commons Compress", List.of("org.apache.commons.compress.."), "io.rondo.compression.."),
-            new Confinement("zstd-jni", List.of("com.github.luben.."), "io.rondo.compression.zstd"),
+            new Confinement(
+                    "zstd-jni", List.of("com.github.luben.."), "io.rondo.compression.zstd", "io.rondo.formats.parquet"),
+            new Confinement("FastCSV", List.of("de.siegmar.."), "io.rondo.formats.csv"),
+            new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
+            new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
+            new Confinement(
+                    "Parquet and Snappy", List.of("org.apache.parquet..", "org.xerial.."), "io.rondo.formats.parquet"),
             new Confinement(
                     "Hadoop",
                     List.of("org.apache.hadoop.."),
@@ -92,7 +99,7 @@ class ArchitectureTest {
                     "io.rondo.jobmaster.server",
                     "io.rondo.worker",
                     "io.rondo.benchmarks"), // has its own command line
-            new Confinement("LZ4", List.of("net.jpountz.."), "io.rondo.worker.shuffle"));
+            new Confinement("LZ4", List.of("net.jpountz.."), "io.rondo.worker.shuffle", "io.rondo.formats.parquet"));
 
     /** Packages with pure code: no I/O, threads, clocks or logs. */
     private static final String[] PURE = {
@@ -116,6 +123,7 @@ class ArchitectureTest {
             "io.rondo.dfs.hadoop",
             "io.rondo.dfs.node",
             "io.rondo.examples",
+            "io.rondo.formats",
             "io.rondo.jobmaster.client",
             "io.rondo.jobmaster.server",
             "io.rondo.kryo",
@@ -176,7 +184,8 @@ class ArchitectureTest {
                 .resideInAPackage("io.rondo.examples..")
                 .should()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages("java..", "io.rondo.api..", "io.rondo.client", "io.rondo.examples.."));
+                .resideOutsideOfPackages(
+                        "java..", "io.rondo.api..", "io.rondo.client", "io.rondo.formats..", "io.rondo.examples.."));
     }
 
     /** The factories of the API create the engine's formats, and views decode text. */

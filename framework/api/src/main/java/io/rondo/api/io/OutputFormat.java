@@ -2,6 +2,7 @@ package io.rondo.api.io;
 
 import io.rondo.api.codec.ByteView;
 import java.io.IOException;
+import java.util.Optional;
 
 /** How records are written to a file. For a format of your own, give it to an {@link io.rondo.api.Output}. */
 public interface OutputFormat<K, V> {
@@ -27,6 +28,15 @@ public interface OutputFormat<K, V> {
     /** Whether it writes text, which the setting {@code rondo.output-compression} may compress. */
     default boolean text() {
         return false;
+    }
+
+    /**
+     * The same format with a compression within its files, as Parquet has. Empty if {@link io.rondo.api.Output#compressed} is to compress them as a whole.
+     *
+     * @throws IllegalArgumentException if the format does not have that compression
+     */
+    default Optional<OutputFormat<K, V>> compressedWithin(String compression) {
+        return Optional.empty();
     }
 
     /**

@@ -15,8 +15,13 @@ import java.util.Map;
  * from the JDK.
  */
 public final class JobClassLoader extends URLClassLoader {
-    private static final List<String> SHARED =
-            List.of("io.rondo.api.", "io.rondo.plan.", "io.rondo.client.", "io.rondo.kryo.", "com.esotericsoftware.");
+    private static final List<String> SHARED = List.of(
+            "io.rondo.api.",
+            "io.rondo.plan.",
+            "io.rondo.client.",
+            "io.rondo.formats.",
+            "io.rondo.kryo.",
+            "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";
 
     static {

@@ -1,0 +1,38 @@
+package io.rondo.formats;
+
+import io.rondo.api.Input;
+import io.rondo.api.Output;
+import io.rondo.formats.csv.CsvEncoding;
+import io.rondo.formats.csv.CsvInput;
+import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.file.RowOutput;
+
+/** Comma-separated values as in RFC 4180, in UTF-8, with a header. */
+public final class Csv {
+    private Csv() {}
+
+    /**
+     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row that does not fit fails the job.
+     *
+     * @param path a file, a directory or a pattern
+     * @throws io.rondo.api.IllegalPlan if a component cannot be a column
+     */
+    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+        return rows(path, type, CsvOptions.DEFAULT);
+    }
+
+    /** Reads another dialect. */
+    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, CsvOptions options) {
+        return new CsvInput<>(type, options).at(path);
+    }
+
+    /** Writes the values, which must be records, to a directory; their components are the columns. Each part file has the header. */
+    public static Output<Object, Record> rows(String path) {
+        return rows(path, CsvOptions.DEFAULT);
+    }
+
+    /** Writes another dialect. */
+    public static Output<Object, Record> rows(String path, CsvOptions options) {
+        return new Output<>(path, new RowOutput(new CsvEncoding(options)));
+    }
+}

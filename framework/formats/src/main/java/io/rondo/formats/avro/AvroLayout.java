@@ -1,0 +1,152 @@
+package io.rondo.formats.avro;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.JsonProperties;
+import org.apache.avro.LogicalType;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.io.Encoder;
+
+/** The schema with which a type is written, and the writer that follows it. */
+record AvroLayout(Schema schema, ValueWriter writer) {
+    /** Throws {@link IllegalPlan} if Avro does not allow the name of a column. */
+    static AvroLayout of(RowType<?> type) {
+        try {
+            return record(type, type.javaClass().getSimpleName().replaceAll("\\W", "_"));
+        } catch (AvroRuntimeException e) {
+            throw new IllegalPlan(
+                    "Avro cannot hold " + type + ": " + e.getMessage()
+                            + ". Give the column a name of letters, digits and underscores with @Column.",
+                    e);
+        }
+    }
+
+    /** @param path the name for a record at this place; Avro wants each name defined once */
+    private static AvroLayout column(ColumnType type, String path) {
+        AvroLayout present;
+        if (type instanceof ScalarType scalar) {
+            present = scalar(scalar);
+        } else if (type instanceof ListType list) {
+            present = list(list, column(list.element(), path));
+        } else if (type instanceof MapType map) {
+            present = map(column(map.value(), path));
+        } else {
+            present = record((RowType<?>) type, path);
+        }
+        return type.nullable() ? present.orNull() : present;
+    }
+
+    private AvroLayout orNull() {
+        return new AvroLayout(Schema.createUnion(Schema.create(Schema.Type.NULL), schema), (value, out) -> {
+            out.writeIndex(value == null ? 0 : 1);
+            if (value != null) {
+                writer.write(value, out);
+            }
+        });
+    }
+
+    private static AvroLayout record(RowType<?> type, String path) {
+        List<Schema.Field> columns = new ArrayList<>();
+        ValueWriter[] writers = new ValueWriter[type.fields().size()];
+        for (int i = 0; i < writers.length; i++) {
+            RowType.Field field = type.fields().get(i);
+            AvroLayout layout = column(field.type(), path + "." + field.name() + "_record");
+            columns.add(new Schema.Field(
+                    field.name(), layout.schema, null, field.type().nullable() ? JsonProperties.NULL_VALUE : null));
+            writers[i] = layout.writer;
+        }
+        return new AvroLayout(Schema.createRecord(path, null, null, false, columns), (row, out) -> {
+            for (int i = 0; i < writers.length; i++) {
+                try {
+                    writers[i].write(type.get(row, i), out);
+                } catch (BadValue e) {
+                    throw e.in(columns.get(i).name());
+                }
+            }
+        });
+    }
+
+    private static AvroLayout list(ListType type, AvroLayout element) {
+        return new AvroLayout(Schema.createArray(element.schema), (value, out) -> {
+            Collection<?> elements = type.elements(value);
+            out.writeArrayStart();
+            out.setItemCount(elements.size());
+            for (Object each : elements) {
+                out.startItem();
+                element.writer.write(each, out);
+            }
+            out.writeArrayEnd();
+        });
+    }
+
+    private static AvroLayout map(AvroLayout values) {
+        return new AvroLayout(Schema.createMap(values.schema), (value, out) -> {
+            Map<?, ?> entries = (Map<?, ?>) value;
+            out.writeMapStart();
+            out.setItemCount(entries.size());
+            for (Map.Entry<?, ?> entry : entries.entrySet()) {
+                out.startItem();
+                text(MapType.keyOf(entry), out);
+                values.writer.write(entry.getValue(), out);
+            }
+            out.writeMapEnd();
+        });
+    }
+
+    private static AvroLayout scalar(ScalarType type) {
+        ValueWriter micros = (value, out) -> out.writeLong(StoredValues.micros(value));
+        return switch (type.kind()) {
+            case BOOLEAN -> plain(Schema.Type.BOOLEAN, (value, out) -> out.writeBoolean((Boolean) value));
+            case BYTE, SHORT, INT -> plain(Schema.Type.INT, (value, out) -> out.writeInt(((Number) value).intValue()));
+            case LONG -> plain(Schema.Type.LONG, (value, out) -> out.writeLong((Long) value));
+            case FLOAT -> plain(Schema.Type.FLOAT, (value, out) -> out.writeFloat((Float) value));
+            case DOUBLE -> plain(Schema.Type.DOUBLE, (value, out) -> out.writeDouble((Double) value));
+            case BYTES -> plain(Schema.Type.BYTES, (value, out) -> out.writeBytes((byte[]) value));
+            case STRING, FORMATTED ->
+                type.javaClass() == UUID.class
+                        ? logical(LogicalTypes.uuid(), Schema.Type.STRING, AvroLayout::text)
+                        : plain(Schema.Type.STRING, AvroLayout::text);
+            case DECIMAL ->
+                logical(
+                        LogicalTypes.decimal(type.precision(), type.scale()),
+                        Schema.Type.BYTES,
+                        (value, out) -> out.writeBytes(type.unscaled(value).toByteArray()));
+            case DATE ->
+                logical(
+                        LogicalTypes.date(),
+                        Schema.Type.INT,
+                        (value, out) -> out.writeInt(StoredValues.days((LocalDate) value)));
+            case TIME -> logical(LogicalTypes.timeMicros(), Schema.Type.LONG, micros);
+            case INSTANT -> logical(LogicalTypes.timestampMicros(), Schema.Type.LONG, micros);
+            case LOCAL_DATE_TIME -> logical(LogicalTypes.localTimestampMicros(), Schema.Type.LONG, micros);
+        };
+    }
+
+    /** Strings and bytes have the same binary encoding. */
+    private static void text(Object value, Encoder out) throws IOException {
+        out.writeBytes(StoredValues.utf8(value));
+    }
+
+    private static AvroLayout plain(Schema.Type stored, ValueWriter writer) {
+        return new AvroLayout(Schema.create(stored), writer);
+    }
+
+    private static AvroLayout logical(LogicalType meaning, Schema.Type stored, ValueWriter writer) {
+        return new AvroLayout(meaning.addToSchema(Schema.create(stored)), writer);
+    }
+}

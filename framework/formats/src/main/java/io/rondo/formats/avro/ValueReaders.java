@@ -1,0 +1,168 @@
+package io.rondo.formats.avro;
+
+import static io.rondo.formats.row.StoredValues.MICROS_PER_SECOND;
+import static io.rondo.formats.row.StoredValues.MILLIS_PER_SECOND;
+import static io.rondo.formats.row.StoredValues.NANOS_PER_SECOND;
+
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.io.Decoder;
+
+/** Makes readers from a file's schema to a record's types. Classes that a schema names are never loaded. */
+final class ValueReaders {
+    private ValueReaders() {}
+
+    /** Throws {@link BadValue} if the shapes differ. */
+    static ValueReader of(Schema schema, ColumnType type) {
+        Schema.Type stored = schema.getType();
+        if (stored == Schema.Type.NULL) {
+            return in -> null;
+        } else if (stored == Schema.Type.UNION) {
+            ValueReader[] branches = schema.getTypes().stream()
+                    .map(branch -> branch(branch, type))
+                    .toArray(ValueReader[]::new);
+            return in -> branches[in.readIndex()].read(in);
+        } else if (stored == Schema.Type.RECORD && type instanceof RowType<?> row) {
+            return record(schema, row);
+        } else if (stored == Schema.Type.ARRAY && type instanceof ListType list) {
+            return list(of(schema.getElementType(), list.element()), list);
+        } else if (stored == Schema.Type.MAP && type instanceof MapType map) {
+            return map(map.key(), of(schema.getValueType(), map.value()));
+        } else if (type instanceof ScalarType scalar) {
+            ValueReader values = logical(schema, physical(schema, scalar));
+            return in -> scalar.convert(values.read(in));
+        }
+        throw BadValue.mismatch(stored.getName(), type);
+    }
+
+    /** A branch of a union need not fit as long as no row takes it. */
+    private static ValueReader branch(Schema schema, ColumnType type) {
+        try {
+            return of(schema, type);
+        } catch (BadValue e) {
+            return in -> {
+                throw e;
+            };
+        }
+    }
+
+    private static ValueReader record(Schema schema, RowType<?> type) {
+        List<Schema.Field> columns = schema.getFields();
+        int[] positions =
+                type.positionsIn(columns.stream().map(Schema.Field::name).toList());
+        ValueReader[] readers = new ValueReader[columns.size()];
+        int[] targets = new int[columns.size()];
+        for (int i = 0; i < positions.length; i++) {
+            if (positions[i] >= 0) {
+                Schema.Field column = columns.get(positions[i]);
+                targets[column.pos()] = i;
+                try {
+                    readers[column.pos()] =
+                            of(column.schema(), type.fields().get(i).type());
+                } catch (BadValue e) {
+                    throw e.in(column.name());
+                }
+            }
+        }
+        Object[] values = new Object[positions.length];
+        return in -> {
+            for (int i = 0; i < readers.length; i++) {
+                if (readers[i] == null) {
+                    GenericDatumReader.skip(columns.get(i).schema(), in);
+                    continue;
+                }
+                try {
+                    values[targets[i]] = readers[i].read(in);
+                } catch (BadValue e) {
+                    throw e.in(columns.get(i).name());
+                }
+            }
+            return type.create(values);
+        };
+    }
+
+    private static ValueReader list(ValueReader element, ListType type) {
+        return in -> {
+            List<Object> elements = new ArrayList<>();
+            for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
+                for (long i = 0; i < count; i++) {
+                    elements.add(element.read(in));
+                }
+            }
+            return type.create(elements);
+        };
+    }
+
+    private static ValueReader map(ScalarType key, ValueReader value) {
+        return in -> {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
+                for (long i = 0; i < count; i++) {
+                    entries.put(key.parse(in.readString()), value.read(in));
+                }
+            }
+            return entries;
+        };
+    }
+
+    private static ValueReader physical(Schema schema, ScalarType wanted) {
+        return switch (schema.getType()) {
+            case BOOLEAN -> Decoder::readBoolean;
+            case INT -> Decoder::readInt;
+            case LONG -> Decoder::readLong;
+            case FLOAT -> Decoder::readFloat;
+            case DOUBLE -> Decoder::readDouble;
+            case STRING -> Decoder::readString;
+            case ENUM -> in -> schema.getEnumSymbols().get(in.readEnum());
+            case BYTES -> in -> bytes(in, in.readInt());
+            case FIXED -> in -> bytes(in, schema.getFixedSize());
+            default -> throw BadValue.mismatch(schema.getType().getName(), wanted);
+        };
+    }
+
+    private static byte[] bytes(Decoder in, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        in.readFixed(bytes);
+        return bytes;
+    }
+
+    /** Logical types are found by name, since the library's versions know different ones. Unknown ones are ignored, as specified. */
+    private static ValueReader logical(Schema schema, ValueReader physical) {
+        return switch (schema.getType().getName() + " " + schema.getProp("logicalType")) {
+            case "bytes decimal", "fixed decimal" -> {
+                int scale = schema.getObjectProp("scale") instanceof Integer given ? given : 0;
+                yield in -> new BigDecimal(new BigInteger((byte[]) physical.read(in)), scale);
+            }
+            case "fixed uuid" -> in -> StoredValues.uuid((byte[]) physical.read(in));
+            case "int date" -> in -> LocalDate.ofEpochDay(in.readInt());
+            case "int time-millis" -> in -> StoredValues.time(in.readInt(), MILLIS_PER_SECOND);
+            case "long time-micros" -> in -> StoredValues.time(in.readLong(), MICROS_PER_SECOND);
+            case "long timestamp-millis" -> timestamps(MILLIS_PER_SECOND, true);
+            case "long timestamp-micros" -> timestamps(MICROS_PER_SECOND, true);
+            case "long timestamp-nanos" -> timestamps(NANOS_PER_SECOND, true);
+            case "long local-timestamp-millis" -> timestamps(MILLIS_PER_SECOND, false);
+            case "long local-timestamp-micros" -> timestamps(MICROS_PER_SECOND, false);
+            case "long local-timestamp-nanos" -> timestamps(NANOS_PER_SECOND, false);
+            default -> physical;
+        };
+    }
+
+    private static ValueReader timestamps(long perSecond, boolean utc) {
+        return in -> StoredValues.timestamp(in.readLong(), perSecond, utc);
+    }
+}

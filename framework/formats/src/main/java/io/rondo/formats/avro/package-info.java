@@ -1,0 +1,2 @@
+/** Reads and writes Avro container files, with Apache Avro. */
+package io.rondo.formats.avro;

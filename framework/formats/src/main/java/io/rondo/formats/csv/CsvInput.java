@@ -1,0 +1,38 @@
+package io.rondo.formats.csv;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.RowInput;
+import io.rondo.formats.file.SliceReader;
+import java.io.IOException;
+
+/** Reads CSV files as records. */
+public final class CsvInput<R> extends RowInput<R> {
+    private final CsvOptions options;
+
+    public CsvInput(Class<R> rows, CsvOptions options) {
+        super("CSV", rows);
+        this.options = options;
+        new CsvEncoding(options).check(type);
+    }
+
+    @Override
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
+        return new CsvRows<>(file, slice, type, options);
+    }
+
+    @Override
+    public boolean splittable() {
+        return !options.multiline();
+    }
+
+    @Override
+    public boolean decompresses() {
+        return true;
+    }
+
+    @Override
+    public String name() {
+        return super.name() + " " + options;
+    }
+}

@@ -1,0 +1,2 @@
+/** Reads and writes CSV, with FastCSV. */
+package io.rondo.formats.csv;

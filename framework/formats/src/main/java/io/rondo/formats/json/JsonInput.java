@@ -1,0 +1,24 @@
+package io.rondo.formats.json;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.RowInput;
+import io.rondo.formats.file.SliceReader;
+import java.io.IOException;
+
+/** Reads files with one JSON object a line as records. */
+public final class JsonInput<R> extends RowInput<R> {
+    public JsonInput(Class<R> rows) {
+        super("JSON", rows);
+    }
+
+    @Override
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
+        return new JsonRows<>(file, slice, type);
+    }
+
+    @Override
+    public boolean decompresses() {
+        return true;
+    }
+}

@@ -1,0 +1,117 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.ByteView;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.apache.parquet.column.statistics.Statistics;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/** The conditions on one column. A row group is read whenever its statistics leave a doubt. */
+final class ColumnFilters {
+    private ColumnFilters() {}
+
+    static RowFilter nullness(RowType<?> row, String column, boolean wantsNull) {
+        int field = field(row, column);
+        return new RowFilter(values -> (values[field] == null) == wantsNull, chunks -> {
+            ColumnChunkMetaData chunk = chunks[field];
+            return chunk == null || !hasNulls(chunk, wantsNull ? 0 : chunk.getValueCount());
+        });
+    }
+
+    /** @param signs the results of comparing a row's value with {@code value}, of -1, 0 and 1, that meet the condition */
+    static RowFilter comparison(RowType<?> row, String column, Object value, IntPredicate signs) {
+        int field = field(row, column);
+        if (!(row.fields().get(field).type() instanceof ScalarType type)
+                || !Comparable.class.isAssignableFrom(type.javaClass())) {
+            throw new IllegalPlan("The column " + column + " is "
+                    + row.fields().get(field).type() + ", which a condition cannot compare. Use filter instead.");
+        }
+        Object bound;
+        try {
+            bound = sortKey(type.convert(value));
+        } catch (BadValue e) {
+            throw new IllegalPlan(
+                    "The condition does not fit " + row + ": " + e.in(column).getMessage() + ".", e);
+        }
+        return new RowFilter(
+                values -> {
+                    Object key = sortKey(values[field]);
+                    return key != null && bound != null && signs.test(compare(key, bound));
+                },
+                chunks -> bound != null && (chunks[field] == null || mayMeet(chunks[field], type, bound, signs)));
+    }
+
+    private static int field(RowType<?> row, String column) {
+        List<String> components =
+                row.fields().stream().map(RowType.Field::component).toList();
+        int field = components.contains(column) ? components.indexOf(column) : row.fieldOf(column);
+        if (field < 0) {
+            throw new IllegalPlan("The condition names " + column + ", but " + row + " has only "
+                    + String.join(", ", components) + ". Add the column to the record.");
+        }
+        return field;
+    }
+
+    private static boolean hasNulls(ColumnChunkMetaData chunk, long count) {
+        Statistics<?> statistics = chunk.getStatistics();
+        return statistics != null && statistics.isNumNullsSet() && statistics.getNumNulls() == count;
+    }
+
+    private static boolean mayMeet(ColumnChunkMetaData chunk, ScalarType type, Object bound, IntPredicate signs) {
+        Statistics<?> statistics = chunk.getStatistics();
+        if (statistics == null || !statistics.hasNonNullValue()) {
+            return !hasNulls(chunk, chunk.getValueCount());
+        }
+        Object min = limit(statistics.genericGetMin(), chunk.getPrimitiveType(), type);
+        Object max = limit(statistics.genericGetMax(), chunk.getPrimitiveType(), type);
+        return min == null
+                || max == null
+                || compare(min, max) > 0
+                || IntStream.rangeClosed(compare(min, bound), compare(max, bound))
+                        .anyMatch(signs);
+    }
+
+    /** The sort key of a minimum or maximum; null if the column's order is not the type's, as for numbers that are stored as text. */
+    private static Object limit(Object stored, PrimitiveType column, ScalarType type) {
+        try {
+            Object value = LogicalValues.of(column).apply(stored);
+            if (value instanceof byte[] bytes) {
+                return type.kind() == ScalarType.Kind.STRING ? new ByteView(bytes) : null;
+            }
+            boolean sameOrder =
+                    type.kind() != ScalarType.Kind.STRING && column.getPrimitiveTypeName() != PrimitiveTypeName.INT96;
+            return sameOrder ? sortKey(type.convert(value)) : null;
+        } catch (BadValue e) {
+            return null; // reading the row that has the value reports it
+        }
+    }
+
+    /** What is compared in the place of a value; null if it meets no comparison. */
+    private static Object sortKey(Object value) {
+        if (value instanceof Double || value instanceof Float) {
+            double number = ((Number) value).doubleValue() + 0.0; // makes 0.0 of -0.0
+            return Double.isNaN(number) ? null : number;
+        } else if (value instanceof String || value instanceof Enum || value instanceof UUID) {
+            return new ByteView(StoredValues.bytes(ScalarType.format(value)));
+        } else if (value instanceof OffsetDateTime time) {
+            return time.toInstant();
+        }
+        return value instanceof ZonedDateTime time ? time.toInstant() : value;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static int compare(Object one, Object other) {
+        return Integer.signum(((Comparable<Object>) one).compareTo(other));
+    }
+}

@@ -1,0 +1,41 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.formats.file.RowEncoding;
+import io.rondo.formats.row.RowType;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+
+/**
+ * Writes records as a Parquet file.
+ *
+ * @param rowGroupBytes the size at which a row group is complete; each open file keeps one in memory
+ */
+public record ParquetEncoding(String compression, long rowGroupBytes) implements RowEncoding {
+    /** The row groups are a quarter of Spark's, since a task may have a heap of 256 MiB. */
+    public static final ParquetEncoding DEFAULT = new ParquetEncoding("snappy", 32 << 20);
+
+    @Override
+    public String format() {
+        return "Parquet";
+    }
+
+    @Override
+    public List<String> compressions() {
+        return List.of("none", "snappy", "zstd", "gzip");
+    }
+
+    @Override
+    public RowEncoding compressed(String other) {
+        return new ParquetEncoding(other, rowGroupBytes);
+    }
+
+    @Override
+    public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
+        CompressionCodecName codec = compression.equals("none")
+                ? CompressionCodecName.UNCOMPRESSED
+                : CompressionCodecName.fromConf(compression);
+        return new RowGroupWriter(ParquetLayout.ofRows(type), new PageCodec(codec), rowGroupBytes, out);
+    }
+}

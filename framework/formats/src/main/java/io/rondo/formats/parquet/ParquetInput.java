@@ -1,0 +1,29 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.RowInput;
+import io.rondo.formats.file.SliceReader;
+import java.io.IOException;
+
+/** Reads the rows of Parquet files that meet a condition as records. */
+public final class ParquetInput<R> extends RowInput<R> {
+    private final Where condition;
+    private final RowFilter filter;
+
+    public ParquetInput(Class<R> rows, Where condition) {
+        super("Parquet", rows);
+        this.condition = condition;
+        this.filter = condition.on(type);
+    }
+
+    @Override
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
+        return new ParquetRows<>(file, slice, type, filter);
+    }
+
+    @Override
+    public String name() {
+        return super.name() + " where " + condition;
+    }
+}

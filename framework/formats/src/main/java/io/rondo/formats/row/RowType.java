@@ -1,0 +1,199 @@
+package io.rondo.formats.row;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.plan.codec.DataType;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The columns of a record class. A reader finds its columns with {@link #positionsIn}, converts their values with {@link ScalarType#convert}
+ * and calls {@link #create}; a writer calls {@link #get}. Safe for several threads.
+ */
+public final class RowType<R> implements ColumnType {
+    private static final int LISTED_COLUMNS = 40;
+
+    /**
+     * A component of the record.
+     *
+     * @param name the name of its column
+     * @param component its name in Java
+     * @param optional whether an input may lack the column
+     */
+    public record Field(String name, String component, ColumnType type, boolean optional) {}
+
+    private final Class<R> javaClass;
+    private final List<Field> fields;
+    private final Map<String, Integer> byName = new HashMap<>();
+    private final Map<String, Integer> byLooseName = new HashMap<>();
+    private final MethodHandle constructor;
+    private final MethodHandle[] accessors;
+
+    /**
+     * Looks at a record class, which need not be public.
+     *
+     * @throws IllegalPlan if it is no record, or has a component that cannot be a column
+     */
+    public static <R> RowType<R> of(Class<R> type) {
+        return new RowType<>(type, ColumnTypes.fields(DataType.of(type), 0));
+    }
+
+    RowType(Class<R> javaClass, List<Field> fields) {
+        this.javaClass = javaClass;
+        this.fields = fields;
+        for (int i = 0; i < fields.size(); i++) {
+            String name = fields.get(i).name();
+            if (byName.put(name, i) != null) {
+                throw new IllegalPlan(javaClass.getName() + " has two columns called " + name + ". Rename one.");
+            }
+            byLooseName.merge(loose(name), i, (one, other) -> -1);
+        }
+        RecordComponent[] components = javaClass.getRecordComponents();
+        accessors = new MethodHandle[components.length];
+        try {
+            Constructor<R> canonical = javaClass.getDeclaredConstructor(
+                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            canonical.setAccessible(true);
+            constructor = MethodHandles.lookup()
+                    .unreflectConstructor(canonical)
+                    .asFixedArity()
+                    .asSpreader(Object[].class, components.length)
+                    .asType(MethodType.methodType(Object.class, Object[].class));
+            for (int i = 0; i < components.length; i++) {
+                Method accessor = components[i].getAccessor();
+                accessor.setAccessible(true);
+                accessors[i] = MethodHandles.lookup().unreflect(accessor).asType(MethodType.genericMethodType(1));
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalPlan("The record " + javaClass.getName() + " is not accessible.", e);
+        }
+    }
+
+    public Class<R> javaClass() {
+        return javaClass;
+    }
+
+    /** The components, in the order of their declaration. */
+    public List<Field> fields() {
+        return fields;
+    }
+
+    /**
+     * The types of the fields, for a format without nested values.
+     *
+     * @param format its name, for the message
+     * @throws IllegalPlan if a field is a record, a list or a map
+     */
+    public List<ScalarType> scalars(String format) {
+        List<ScalarType> scalars = new ArrayList<>();
+        for (Field field : fields) {
+            if (!(field.type() instanceof ScalarType scalar)) {
+                throw new IllegalPlan("The component " + field.component() + " of " + javaClass.getName() + " is "
+                        + field.type() + ", and " + format + " has no nested values. Use a flat record.");
+            }
+            scalars.add(scalar);
+        }
+        return List.copyOf(scalars);
+    }
+
+    /** The index of the field for a column, or -1. Unless a name is equal, case, underscores, hyphens and spaces are ignored. */
+    public int fieldOf(String column) {
+        Integer exact = byName.get(column);
+        return exact != null ? exact : byLooseName.getOrDefault(loose(column), -1);
+    }
+
+    private static String loose(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "").replace(" ", "");
+    }
+
+    /**
+     * The position of each field among the columns of an input; -1 for an optional field that it lacks.
+     *
+     * @throws BadValue if a field has no column, or two
+     */
+    public int[] positionsIn(List<String> columns) {
+        int[] positions = new int[fields.size()];
+        Arrays.fill(positions, -1);
+        Set<String> present = new HashSet<>(columns);
+        for (int i = 0; i < columns.size(); i++) {
+            int field = fieldOf(columns.get(i));
+            if (field < 0) {
+                continue;
+            }
+            String name = fields.get(field).name();
+            if (name.equals(columns.get(i)) || !present.contains(name)) {
+                if (positions[field] >= 0) {
+                    throw new BadValue("the columns " + columns.get(positions[field]) + " and " + columns.get(i)
+                            + " both match " + name + " of " + this);
+                }
+                positions[field] = i;
+            }
+        }
+        for (int i = 0; i < positions.length; i++) {
+            if (positions[i] < 0 && !fields.get(i).optional()) {
+                throw new BadValue("there is no column " + fields.get(i).name() + " for " + this + " among "
+                        + columns.stream()
+                                .limit(LISTED_COLUMNS)
+                                .map(BadValue::quoted)
+                                .collect(Collectors.joining(", "))
+                        + (columns.size() > LISTED_COLUMNS ? " and more" : "")
+                        + ". Rename the component, or annotate it with @Column");
+            }
+        }
+        return positions;
+    }
+
+    /**
+     * Makes a record of one value for each field. The array may be used again.
+     *
+     * @throws BadValue if a primitive's value is null, or if the constructor refuses the values
+     */
+    public R create(Object[] values) {
+        try {
+            return javaClass.cast((Object) constructor.invokeExact(values));
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw refusal(values, e);
+        }
+    }
+
+    private BadValue refusal(Object[] values, Throwable cause) {
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == null && fields.get(i).type() instanceof ScalarType scalar && !scalar.nullable()) {
+                return new BadValue("the value is missing, and " + scalar + " cannot be null. Declare it as "
+                                + scalar.javaClass().getSimpleName())
+                        .in(fields.get(i).name());
+            }
+        }
+        return new BadValue("the constructor of " + this + " threw " + cause, cause);
+    }
+
+    /** The value of a record's field. */
+    public Object get(Object record, int field) {
+        try {
+            return (Object) accessors[field].invokeExact(record);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new BadValue("the accessor threw " + e, e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the record " + javaClass.getSimpleName();
+    }
+}

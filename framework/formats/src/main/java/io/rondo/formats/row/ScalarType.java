@@ -1,0 +1,191 @@
+package io.rondo.formats.row;
+
+import io.rondo.plan.bytes.Utf8;
+import io.rondo.plan.codec.DataType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.Map;
+import java.util.function.Function;
+
+/** A type without parts. It converts what files and databases hold into its Java class; what does not fit is a {@link BadValue}. */
+public final class ScalarType implements ColumnType {
+    /** How formats with types store the values. */
+    public enum Kind {
+        BOOLEAN,
+        BYTE,
+        SHORT,
+        INT,
+        LONG,
+        FLOAT,
+        DOUBLE,
+        /** BigDecimal and BigInteger. */
+        DECIMAL,
+        STRING,
+        BYTES,
+        DATE,
+        TIME,
+        INSTANT,
+        LOCAL_DATE_TIME,
+        /** Types that are stored as {@link ScalarType#format} writes them, such as enums, UUID and Duration. */
+        FORMATTED
+    }
+
+    private static final int DEFAULT_PRECISION = 38;
+    private static final int DEFAULT_SCALE = 18;
+    private static final Map<Class<?>, Kind> KINDS = Map.ofEntries(
+            Map.entry(Boolean.class, Kind.BOOLEAN),
+            Map.entry(Byte.class, Kind.BYTE),
+            Map.entry(Short.class, Kind.SHORT),
+            Map.entry(Integer.class, Kind.INT),
+            Map.entry(Long.class, Kind.LONG),
+            Map.entry(Float.class, Kind.FLOAT),
+            Map.entry(Double.class, Kind.DOUBLE),
+            Map.entry(BigDecimal.class, Kind.DECIMAL),
+            Map.entry(BigInteger.class, Kind.DECIMAL),
+            Map.entry(String.class, Kind.STRING),
+            Map.entry(byte[].class, Kind.BYTES),
+            Map.entry(LocalDate.class, Kind.DATE),
+            Map.entry(LocalTime.class, Kind.TIME),
+            Map.entry(Instant.class, Kind.INSTANT),
+            Map.entry(LocalDateTime.class, Kind.LOCAL_DATE_TIME));
+
+    private final Class<?> declared;
+    private final Class<?> javaClass;
+    private final Kind kind;
+    private final Function<String, Object> parser;
+    private final int precision;
+    private final int scale;
+
+    /** @param digits null for the default */
+    ScalarType(Class<?> declared, Function<String, Object> parser, Decimal digits) {
+        this.declared = declared;
+        this.javaClass = DataType.of(declared).type();
+        this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
+        this.parser = parser;
+        this.precision = digits == null ? DEFAULT_PRECISION : digits.precision();
+        this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /** The class of the values; that of the box for a primitive. */
+    public Class<?> javaClass() {
+        return javaClass;
+    }
+
+    /** The number of all digits of a decimal. */
+    public int precision() {
+        return precision;
+    }
+
+    /** The number of a decimal's digits after the point. */
+    public int scale() {
+        return scale;
+    }
+
+    @Override
+    public boolean nullable() {
+        return !declared.isPrimitive();
+    }
+
+    /** Reads a value from text: times in ISO 8601 or as SQL prints them, bytes in Base64, enums by name. */
+    public Object parse(String text) {
+        try {
+            return parser.apply(kind == Kind.STRING || javaClass == Character.class ? text : text.strip());
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            throw BadValue.mismatch(BadValue.quoted(text), this);
+        }
+    }
+
+    /** The text that {@link #parse} reads, for a value that is not null. */
+    public static String format(Object value) {
+        if (value instanceof String text) {
+            return text;
+        } else if (value instanceof byte[] bytes) {
+            return Base64.getEncoder().encodeToString(bytes);
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (value instanceof LocalDateTime time) {
+            return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time); // toString omits seconds that are 0
+        } else if (value instanceof LocalTime time) {
+            return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+        } else if (value instanceof OffsetDateTime time) {
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time);
+        }
+        return value.toString();
+    }
+
+    /**
+     * Converts a number, text, bytes, UUID or value of {@code java.time} into this type; null stays null. Only float and double round.
+     * Times without a zone are in UTC.
+     */
+    public Object convert(Object value) {
+        if (value == null || value.getClass() == javaClass) {
+            return value;
+        } else if (value instanceof Long number) {
+            return fromLong(number);
+        } else if (value instanceof Integer number) {
+            return fromLong(number);
+        } else if (value instanceof Number number && kind == Kind.DOUBLE) {
+            return number.doubleValue();
+        } else if (value instanceof Instant time && kind == Kind.LOCAL_DATE_TIME) {
+            return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
+        } else if (value instanceof LocalDateTime time && kind == Kind.INSTANT) {
+            return time.toInstant(ZoneOffset.UTC);
+        } else if (value instanceof byte[] bytes) {
+            return parse(Utf8.decode(bytes, 0, bytes.length));
+        } else if (value instanceof String text && kind == Kind.BYTES) {
+            return StoredValues.bytes(text);
+        }
+        return throughText(value);
+    }
+
+    /** Converts a whole number as {@link #convert} does. */
+    public Object fromLong(long number) {
+        if (kind == Kind.LONG) {
+            return number;
+        } else if (kind == Kind.INT && number == (int) number) {
+            return (int) number;
+        } else if (kind == Kind.DOUBLE) {
+            return (double) number;
+        }
+        return throughText(number);
+    }
+
+    private Object throughText(Object value) {
+        if (kind == Kind.BYTES) {
+            throw BadValue.mismatch(format(value), this);
+        }
+        return parse(format(value));
+    }
+
+    /** The digits of a decimal at this type's scale. A value that would have to be rounded is refused. */
+    public BigInteger unscaled(Object value) {
+        BigDecimal given = value instanceof BigInteger whole ? new BigDecimal(whole) : (BigDecimal) value;
+        BigDecimal number = given.scale() > scale ? given.stripTrailingZeros() : given;
+        if (number.signum() == 0) {
+            return BigInteger.ZERO;
+        }
+        if (number.scale() > scale || (long) number.precision() - number.scale() > precision - scale) {
+            throw new BadValue(BadValue.quoted(given.toString()) + " does not fit decimal(" + precision + ", " + scale
+                    + "). Round it, or choose other digits with @Decimal");
+        }
+        return number.setScale(scale).unscaledValue();
+    }
+
+    @Override
+    public String toString() {
+        return declared.getSimpleName();
+    }
+}

@@ -1,0 +1,94 @@
+package io.rondo.formats.row;
+
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.Utf8;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.UUID;
+
+/** Converts between Java's values and the numbers and bytes that both Avro and Parquet store for them. */
+public final class StoredValues {
+    public static final long MILLIS_PER_SECOND = 1_000;
+    public static final long MICROS_PER_SECOND = 1_000_000;
+    public static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    private StoredValues() {}
+
+    /** The days since 1970. */
+    public static int days(LocalDate date) {
+        long days = date.toEpochDay();
+        if (days != (int) days) {
+            throw outOfRange(date);
+        }
+        return (int) days;
+    }
+
+    /** The microseconds of a LocalTime since midnight, or of an Instant or LocalDateTime since 1970, rounded down. */
+    public static long micros(Object time) {
+        if (time instanceof LocalTime ofDay) {
+            return ofDay.toNanoOfDay() / 1000;
+        }
+        Instant instant = time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : (Instant) time;
+        try {
+            return Math.addExact(
+                    Math.multiplyExact(instant.getEpochSecond(), MICROS_PER_SECOND), instant.getNano() / 1000L);
+        } catch (ArithmeticException e) {
+            throw outOfRange(time);
+        }
+    }
+
+    private static BadValue outOfRange(Object time) {
+        return new BadValue(time + " is beyond the times that the format can hold");
+    }
+
+    /** The time that lies so many ticks after 1970: an Instant if {@code utc}, else a LocalDateTime. */
+    public static Object timestamp(long ticks, long perSecond, boolean utc) {
+        long seconds = Math.floorDiv(ticks, perSecond);
+        int nanos = (int) (Math.floorMod(ticks, perSecond) * (NANOS_PER_SECOND / perSecond));
+        return utc
+                ? Instant.ofEpochSecond(seconds, nanos)
+                : LocalDateTime.ofEpochSecond(seconds, nanos, ZoneOffset.UTC);
+    }
+
+    /** The time that lies so many ticks after midnight. */
+    public static LocalTime time(long ticks, long perSecond) {
+        if (ticks < 0 || ticks / perSecond >= Duration.ofDays(1).toSeconds()) {
+            throw new BadValue("a time lies outside of the day");
+        }
+        return LocalTime.ofNanoOfDay(ticks * (NANOS_PER_SECOND / perSecond));
+    }
+
+    /** The UUID of 16 bytes, the most significant first. */
+    public static UUID uuid(byte[] bytes) {
+        ByteBuffer halves = ByteBuffer.wrap(bytes);
+        return new UUID(halves.getLong(), halves.getLong());
+    }
+
+    /** The bytes that a text was read from, be they UTF-8 or not. */
+    public static byte[] bytes(String text) {
+        ByteOutput out = new ByteOutput(text.length() + 8);
+        Utf8.encode(text, out);
+        return Arrays.copyOf(out.bytes, out.position);
+    }
+
+    /** The UTF-8 of a value's text. Text that is not Unicode is refused, since other readers would refuse the file. */
+    public static byte[] utf8(Object value) {
+        String text = ScalarType.format(value);
+        for (int i = 0; i < text.length(); ) {
+            int point = text.codePointAt(i);
+            if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                throw new BadValue(
+                        BadValue.quoted(text) + " is not Unicode. Convert the input to UTF-8, or use byte[]");
+            }
+            i += Character.charCount(point);
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

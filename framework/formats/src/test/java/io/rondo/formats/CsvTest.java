@@ -1,0 +1,96 @@
+package io.rondo.formats;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Input;
+import io.rondo.formats.csv.CsvOptions;
+import io.rondo.plan.compress.UnreadableInput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CsvTest {
+    record Note(long id, String text) {}
+
+    private static final Input<Long, Note> NOTES = Csv.rows("in", Note.class);
+    private static final Input<Long, Note> MULTILINE = Csv.rows("in", Note.class, CsvOptions.DEFAULT.withMultiline());
+
+    @Test
+    void aFileFromExcelIsReadInSlicesOfAnySize() throws IOException {
+        var file = MemoryFile.text("\uFEFF\"Text\";ID\r\n\"a;\"\"b\"\"\";1\r\n\r\n5\" disk; 2 \r\n;3\r\n\"\";4.0");
+        var format = Csv.rows("in", Note.class, CsvOptions.DEFAULT.withDelimiter(';'))
+                .format();
+        for (int size = 1; size <= file.bytes.length; size++) {
+            assertEquals(
+                    List.of(new Note(1, "a;\"b\""), new Note(2, "5\" disk"), new Note(3, null), new Note(4, "")),
+                    file.rows(format, size));
+        }
+    }
+
+    @Test
+    void quotedLineFeedsThatLookLikeRowsAreRefusedWhereverSlicesEnd() throws IOException {
+        var file = MemoryFile.text("id,text\n1,\"a\n2,b\r\n3,c\"\n");
+        IntStream.rangeClosed(1, file.bytes.length)
+                .forEach(size -> assertThrows(UnreadableInput.class, () -> file.rows(NOTES.format(), size)));
+        file.assertRefused(NOTES, "withMultiline");
+        assertFalse(MULTILINE.format().splittable());
+        assertEquals(List.of(new Note(1, "a\n2,b\r\n3,c")), file.rows(MULTILINE));
+    }
+
+    @Test
+    void malformedRowsAreRefused() {
+        MemoryFile.text("id,text\n1,\"a\n").assertRefused(MULTILINE, "line 2: a quote is open until the end");
+        MemoryFile.text("id,text\n1,\"a\"b\n").assertRefused(NOTES, "line 2: its quotes are wrong");
+        MemoryFile.text("id,text\n1,a,b\n").assertRefused(NOTES, "3 fields");
+        MemoryFile.text("id,text\n1.5,a\n").assertRefused(NOTES, "\"1.5\" cannot be read as long");
+        MemoryFile.text("id,text,id\n").assertRefused(NOTES, "both match");
+        MemoryFile.text("id,text,x\r1,a,b\r").assertRefused(NOTES, "CR alone");
+    }
+
+    @Test
+    void bytesThatAreNotUtf8PassThroughButNotIntoParquet() throws IOException {
+        byte[] latin = "id,text\n1,Zoë\n2,\"é,\"\n".getBytes(StandardCharsets.ISO_8859_1);
+        List<Note> notes = new MemoryFile("a.csv", latin).rows(NOTES);
+        assertArrayEquals(latin, MemoryFile.of(Csv.rows("out"), Note.class, notes).bytes);
+        assertThrows(IllegalArgumentException.class, () -> MemoryFile.of(Parquet.rows("out"), Note.class, notes));
+    }
+
+    @Test
+    void randomRowsComeBackInEachDialect() throws IOException {
+        record Row(String first, double number, String last) {}
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
+        Random random = new Random(seed);
+        String letters = "\"\r\n,\t#N ë\uFEFF";
+        Supplier<String> text = () -> random.nextInt(9) == 0
+                ? null
+                : random.ints(random.nextInt(random.nextInt(1000) == 0 ? 40_000 : 5), 0, letters.length())
+                        .mapToObj(i -> letters.substring(i, i + 1))
+                        .collect(Collectors.joining());
+        List<Row> rows = Stream.generate(() -> new Row(
+                        text.get(),
+                        (random.nextLong() >> random.nextInt(64)) / Math.pow(10, random.nextInt(16)),
+                        text.get()))
+                .limit(5000)
+                .toList();
+        CsvOptions commas = CsvOptions.DEFAULT.withMultiline();
+        for (CsvOptions options : List.of(
+                commas,
+                commas.withDelimiter('#'),
+                commas.withDelimiter('\t').withoutHeader().withNullText("N"))) {
+            assertTrue(
+                    rows.equals(MemoryFile.of(Csv.rows("out", options), Row.class, rows)
+                            .rows(Csv.rows("in", Row.class, options))),
+                    "seed " + seed + ", " + options);
+        }
+    }
+}

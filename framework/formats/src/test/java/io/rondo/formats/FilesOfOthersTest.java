@@ -1,0 +1,107 @@
+package io.rondo.formats;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.avro.file.DataFileConstants;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reads what DuckDB, Arrow and fastavro wrote; see {@code others/make.py} among the resources. */
+class FilesOfOthersTest {
+    record Flat(
+            Long smallCount,
+            BigInteger largeCount,
+            BigDecimal price,
+            BigDecimal debt,
+            String fullName,
+            LocalDate day,
+            Instant seen) {}
+
+    record Address(int zipCode) {}
+
+    record Nested(Address address, List<Long> marks, Map<String, Double> weights) {}
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "duckdb.parquet",
+                "duckdb-v2-zstd.parquet",
+                "duckdb.json",
+                "duckdb.csv",
+                "arrow-int96-gzip.parquet",
+                "arrow-v2-lz4.parquet",
+                "fastavro-deflate.avro",
+                "fastavro-xz.avro"
+            })
+    void allHoldTheSameRows(String name) throws IOException {
+        assertEquals(
+                List.of(
+                        new Flat(
+                                4294967295L,
+                                new BigInteger("18446744073709551615"),
+                                new BigDecimal("-12.34"),
+                                new BigDecimal("1234567890123456789012.345"),
+                                "Zoë, \"Z\"",
+                                LocalDate.of(1969, 12, 31),
+                                Instant.parse("1969-12-31T23:59:59.123456Z")),
+                        new Flat(null, null, null, null, null, null, null)),
+                rows(name, Flat.class));
+        if (!name.endsWith(".csv")) {
+            assertEquals(
+                    List.of(
+                            new Nested(new Address(7), Arrays.asList(1L, null, 3L), Map.of("a", 1.5)),
+                            new Nested(null, null, null)),
+                    rows(name, Nested.class));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"duckdb-empty.parquet", "arrow-empty.parquet", "fastavro-empty.avro"})
+    void emptyFilesHaveNoRows(String name) throws IOException {
+        assertEquals(List.of(), rows(name, Flat.class));
+    }
+
+    @Test
+    void brotliIsRefusedByName() throws IOException {
+        file("arrow-brotli.parquet").assertRefused(Parquet.rows("in", Flat.class), "BROTLI");
+    }
+
+    @Test
+    void anAvroBlockOfNoRowsDoesNotEndTheFile() throws IOException {
+        record Only(int x) {}
+        var output = Avro.rows("out").compressed("none");
+        int header = MemoryFile.of(output, Only.class, List.of()).bytes.length;
+        byte[] whole = MemoryFile.of(output, Only.class, List.of(new Only(1))).bytes;
+        int marker = header - DataFileConstants.SYNC_SIZE;
+        ByteArrayOutputStream padded = new ByteArrayOutputStream();
+        padded.write(whole, 0, header);
+        padded.writeBytes(new byte[] {0, 0});
+        padded.write(whole, marker, whole.length - marker);
+        assertEquals(
+                List.of(new Only(1)), new MemoryFile("padded", padded.toByteArray()).rows(Avro.rows("in", Only.class)));
+    }
+
+    private static <R extends Record> List<R> rows(String name, Class<R> type) throws IOException {
+        var format = AllFormatsTest.Format.valueOf(
+                name.substring(name.indexOf('.') + 1).toUpperCase(Locale.ROOT));
+        return file(name).rows(format.input(type).format(), 50);
+    }
+
+    private static MemoryFile file(String name) throws IOException {
+        try (InputStream in = FilesOfOthersTest.class.getResourceAsStream("/others/" + name)) {
+            return new MemoryFile(name, in.readAllBytes());
+        }
+    }
+}
