@@ -73,6 +73,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <jackson.version>2.18.6</jackson.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
     <kryo.version>5.6.2</kryo.version>
@@ -251,6 +252,9 @@
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.esotericsoftware</groupId>

@@ -17,6 +17,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-api</artifactId>
     </dependency>

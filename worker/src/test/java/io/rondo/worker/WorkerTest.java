@@ -34,8 +34,11 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunReduce;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
+import io.rondo.jobmaster.client.submit.ReducerCount;
+import io.rondo.jobmaster.client.submit.SizeEstimates;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
+import io.rondo.plan.stage.JobSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,19 +103,28 @@ class WorkerTest {
         }
     }
 
+    private final List<InputSplit> splits = new ArrayList<>();
+
+    private void writeJobFile(int maps) {
+        List<InputSplit> read = splits.subList(0, maps);
+        JobSizes sizes =
+                SizeEstimates.of(Plans.define(new Count(), List.of("in", "out")), List.of(read), ReducerCount.of(1), 0);
+        store.put("/job", Wire.of(JobFile.class).encode(new JobFile(read, sizes)));
+    }
+
     @BeforeEach
     void start() throws IOException {
         List<String> lines = List.of("one two\nthree two\n", "two stop\n", "one\nand fail\n");
         LocalStorage local = new LocalStorage();
-        List<InputSplit> splits = new ArrayList<>();
+
         for (String text : lines) {
             Path file = Files.writeString(directory.resolve("in-" + splits.size()), text);
             List<FileSlice> slices =
                     local.blocks(local.stat(file.toUri().toString()).orElseThrow());
             splits.add(new InputSplit(0, slices));
         }
-        store.put("/job", Wire.of(JobFile.class).encode(new JobFile(splits, List.of())));
         List<String> arguments = List.of(directory.toString(), "out");
+        writeJobFile(1);
         JobSubmission submission = new JobSubmission(
                 "submission",
                 "count",
@@ -235,6 +247,7 @@ class WorkerTest {
 
     @Test
     void aFailureNamesFileAndOffset() throws Exception {
+        writeJobFile(3);
         master.start(map(2, 0));
         Report.Failed failed = master.awaitReport(Report.Failed.class);
         assertEquals(ErrorKind.USER, failed.kind());
@@ -245,6 +258,7 @@ class WorkerTest {
     @Test
     void codeThatIgnoresInterruptsDoesNotDelayTheEnd() throws Exception {
         AttemptId endless = id(StageKind.MAP.stage(), 1, 0);
+        writeJobFile(3);
         master.start(map(1, 0));
         SPINNING.acquire();
         assertEquals(List.of(endless), master.afterNextPolls().running());

@@ -8,13 +8,29 @@ import io.rondo.api.io.Sink;
  * <p>A dataset never changes: each step returns a new one, so the program goes on with what the step returns. A step that leads
  * to no {@link #write} is refused when the program has returned.
  *
- * <p>A job maps its records once, brings equal keys together once, and writes what one step leaves. Any method throws an
- * {@link IllegalPlan} if its step does not fit into that; the message says how to change the program.
+ * <p>Any number of steps may start from one dataset, and its records are still computed once. Functions take the value
+ * and leave the key, unless their method says otherwise. Values may be null; keys that are grouped or joined may not.
+ * Any method throws an {@link IllegalPlan} if its step cannot run; the message says how to change the program.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
 public interface Dataset<K, V> extends Mapped<K, V> {
 
     // One record after the other
+
+    /** Replaces each value by the function's result. */
+    <R> Dataset<K, R> map(Function1<? super V, R> function);
+
+    /** Replaces each value by the function's result for key and value. */
+    <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
+
+    /** Replaces each value by all elements of the array that the function returns. */
+    <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function);
+
+    /** The records whose value passes the test. */
+    Dataset<K, V> filter(Function1<? super V, Boolean> test);
+
+    /** The same values under new keys. A key that is null fails the task. */
+    <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
 
     /**
      * Maps the records with a mapper class.
@@ -36,14 +52,65 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     @Override
     Dataset<K, V> union(Dataset<K, V> other);
 
-    // Records with equal keys, brought together
+    // All records together
+
+    /** Each value once, without keys. The values must have a type that keys may have. */
+    Dataset<Void, V> distinct();
 
     /**
-     * The records in the order of their keys, from the first part file to the last. The engine reads a sample of the input
-     * before the job starts, to give each reducer a range of keys of about the same size.
+     * The records in the order of their keys, from the first part file to the last. The engine takes a sample of the keys,
+     * to give each reducer a range of about the same size.
      */
     @Override
     Dataset<K, V> sorted();
+
+    /**
+     * Like {@link #sorted}, in the order of the function's results, null first. To sort by several fields, return a record;
+     * its components may be {@link io.rondo.api.codec.Descending}.
+     */
+    <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
+
+    /**
+     * The records with the largest results of the function, the largest first, in one part file. Null is the smallest
+     * result. Ties are broken by the records' bytes, so each run keeps the same records.
+     *
+     * @param count 1 or more; so many records must fit into a task's memory
+     */
+    <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
+
+    // Two datasets, by equal keys
+
+    /**
+     * A result for each pair of values with equal keys, in no particular order. If one side turns out smaller than {@code
+     * rondo.broadcast-limit}, the engine may send it to every task of the other; otherwise both are sorted and merged.
+     */
+    <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
+
+    /** Like {@link #join}, and a result with null on the right for each value here that has no partner. */
+    <W, R> Dataset<K, R> leftJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
+
+    /** Like {@link #leftJoin}, and a result with null on the left for each value there that has no partner. */
+    <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
+
+    /**
+     * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number of
+     * times during the call, and need not fit into memory.
+     */
+    <W, R> Dataset<K, R> cogroup(Dataset<K, W> other, Function2<Iterable<V>, Iterable<W>, R> result);
+
+    /**
+     * These records as a table that later steps may ask. It must fit into the memory of each task process. Two records
+     * with equal keys fail the job.
+     */
+    Lookup<K, V> lookup();
+
+    // Records with equal keys, brought together
+
+    /** Groups the records by the function's result, which becomes their key. */
+    <G> Grouped<G, V> groupBy(Function1<? super V, G> key);
+
+    /** Groups the records by the key that they have. */
+    Grouped<K, V> byKey();
 
     /**
      * Groups the records by the first components of their key, which is a record. Within a group they are sorted by the other
@@ -88,6 +155,14 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      */
     @Override
     Dataset<K, V> write(Sink<? super K, ? super V> sink);
+
+    /**
+     * Writes each record to a directory within the output.
+     *
+     * @param directory gives its name, such as {@code country=NL}
+     * @return this dataset
+     */
+    Dataset<K, V> write(Sink<? super K, ? super V> sink, Function1<? super V, String> directory);
 
     // Earlier names
 

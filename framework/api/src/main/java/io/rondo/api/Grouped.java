@@ -11,9 +11,18 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
 
     // How
 
-    /** Groups by the first components of the key only; see {@link Dataset#groupBy}. A reducer must follow. */
+    /** Groups by the first components of the key only; see {@link Dataset#groupBy}.  */
     @Override
     Grouped<K, V> groupBy(String... components);
+
+    /** Sorts each group's values by the function's results, null first. Without it, they have no particular order. */
+    <O> Grouped<K, V> sortedBy(Function1<? super V, O> order);
+
+    /** Like {@link #sortedBy}, the largest first. */
+    <O> Grouped<K, V> sortedByDescending(Function1<? super V, O> order);
+
+    /** Cuts each sorted group between two neighbouring values that pass the test. The parts are groups with one key. */
+    Grouped<K, V> splitWhen(Function2<? super V, ? super V, Boolean> between);
 
     /** Folds the values of equal keys into one on their way to the reducer, so that fewer of them travel. */
     @Override
@@ -34,6 +43,33 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
 
     // What
 
+    /** The number of values of each group. */
+    Dataset<K, Long> count();
+
+    /** An aggregate of each group; see {@link Aggregates}. */
+    <A> Dataset<K, A> aggregate(Aggregate<V, A> aggregate);
+
+    /** A result of two aggregates of each group, which are found in one pass. */
+    <A, B, R> Dataset<K, R> aggregate(Aggregate<V, A> a, Aggregate<V, B> b, Function2<A, B, R> result);
+
+    /** A result of three aggregates of each group. */
+    <A, B, C, R> Dataset<K, R> aggregate(
+            Aggregate<V, A> a, Aggregate<V, B> b, Aggregate<V, C> c, Function3<A, B, C, R> result);
+
+    /** A result of four aggregates of each group. */
+    <A, B, C, D, R> Dataset<K, R> aggregate(
+            Aggregate<V, A> a,
+            Aggregate<V, B> b,
+            Aggregate<V, C> c,
+            Aggregate<V, D> d,
+            Function4<A, B, C, D, R> result);
+
+    /** The values of each group with the largest results of the function; see {@link Dataset#top}. */
+    <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
+
+    /** One result for each group, whose values can be iterated over once. */
+    <R> Dataset<K, R> mapGroups(Function1<Iterable<V>, R> function);
+
     /** One record for each key, whose value is all values of the key folded into one. */
     @Override
     Dataset<K, V> fold(Combiner<V> fold);
@@ -50,6 +86,12 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** Reduces each group with a lambda, or with a reducer whose constructor has parameters. */
     @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
+
+    /** The same with the types that the reducer emits. A lambda needs them if a shuffle or a schema follows. */
+    <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer, Class<K2> keyType, Class<V2> valueType);
+
+    /** The records as they are, group after group. */
+    Dataset<K, V> records();
 
     /** Writes the records as they are, sorted by key within each part file; see {@link Dataset#write}. */
     @Override

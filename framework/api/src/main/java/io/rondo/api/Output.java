@@ -5,7 +5,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.plan.compress.CompressedOutput;
 
 /**
- * A directory of part files in a format, as a sink. Each task of the job's last stage writes one part file.
+ * A directory of part files in a format, as a sink. Each task that writes to it leaves one part file.
  *
  * @param path the directory, which must not exist unless the job is submitted with {@code --overwrite}
  */

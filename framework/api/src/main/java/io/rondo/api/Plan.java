@@ -38,4 +38,7 @@ public interface Plan {
      * @throws IllegalPlan if the name is not allowed, or if another output has the same name or path
      */
     Plan output(String name, Sink<?, ?> sink);
+
+    /** A counter for use in lambdas, on the task's thread; see {@link TaskContext#counter}. */
+    Counter counter(String group, String name);
 }

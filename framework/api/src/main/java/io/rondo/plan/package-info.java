@@ -1,6 +1,6 @@
 /**
  * The engine's view of a program, which no author imports. {@link io.rondo.plan.Plans} lets a program describe itself on an
- * implementation of {@link io.rondo.api.Plan}, and makes a {@link io.rondo.plan.JobPlan} of it: inputs with their mappers, at
+ * implementation of {@link io.rondo.api.Plan}, and makes a {@link io.rondo.plan.graph.JobPlan} of it: inputs with their mappers, at
  * most one shuffle, and outputs.
  */
 package io.rondo.plan;

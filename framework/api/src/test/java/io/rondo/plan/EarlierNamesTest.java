@@ -10,6 +10,7 @@ import io.rondo.api.Program;
 import io.rondo.api.Reduced;
 import io.rondo.api.Shuffled;
 import io.rondo.api.Text;
+import io.rondo.plan.graph.JobPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ class EarlierNamesTest {
     @Test
     void theEarlierNamesStillCompile() {
         JobPlan plan = Plans.define(new Old(), List.of("in", "out"));
-        assertEquals(2, plan.shuffle().orElseThrow().reducers());
+        assertEquals(2, PlansTest.shuffle(plan).partitions());
         assertEquals(1, plan.outputs().size());
     }
 }

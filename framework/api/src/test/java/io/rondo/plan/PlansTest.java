@@ -18,6 +18,9 @@ import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.ShuffleFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,19 +39,13 @@ class PlansTest {
         }
         out.emit(key, sum);
     };
-    private static final Reducer<Key, Long, Key, Long> SEEN = (key, values, out) -> out.emit(key, 1L);
+
     private static final Combiner<Long> ADD = Long::sum;
     private static final Partitioner<Key> FIRST = (key, partitions) -> 0;
     private static final String ONE_FOLD =
             " repeats an earlier choice. fold and combine both say how two values of a key become one: give one of them.";
     private static final String ONE_PARTITIONING =
             " repeats an earlier choice. partitionBy and sorted both say which reducer a key goes to: give one of them.";
-    private static final String ONE_SHUFFLE =
-            ": a job maps records once, brings equal keys together once, and writes what is left. Write these records, and go on"
-                    + " with them in a job of its own.";
-    private static final String TWO_OUTCOMES =
-            ", and a job writes what one leaves. Put inputs together with union(...), write"
-                    + " to further outputs by name (plan.output and TaskContext.output), or run a job for each.";
 
     record Key(String city, int day) {}
 
@@ -72,13 +69,8 @@ class PlansTest {
 
     static Stream<Arguments> refusedChains() {
         return Stream.of(
-                refused(rows -> rows.fold(ADD).fold(ADD), "fold" + ONE_FOLD),
                 refused(rows -> rows.combine(ADD).fold(ADD), "fold" + ONE_FOLD),
-                refused(rows -> rows.fold(ADD).combine(ADD).reduce(SUM), "combine" + ONE_FOLD),
                 refused(rows -> rows.combine(ADD).combine(ADD).reduce(SUM), "combine" + ONE_FOLD),
-                refused(rows -> rows.sorted().sorted(), "sorted" + ONE_PARTITIONING),
-                refused(rows -> rows.fold(ADD).partitionBy(FIRST).fold(ADD), "fold" + ONE_FOLD),
-                refused(rows -> rows.sorted().partitionBy(FIRST).reduce(SUM), "partitionBy" + ONE_PARTITIONING),
                 refused(
                         rows -> rows.partitionBy(FIRST).partitionBy(FIRST).reduce(SUM),
                         "partitionBy" + ONE_PARTITIONING),
@@ -90,28 +82,27 @@ class PlansTest {
                         "reducers repeats an earlier choice. Leave out one of 1 and 2."),
                 refused(rows -> rows.reducers(0).reduce(SUM), "reducers(0): there must be at least 1."),
                 refused(
-                        rows -> rows.fold(ADD).reduce(SUM),
-                        "fold is combiner and reducer in one, so it goes without reduce. Use combine for that."),
-                refused(
                         rows -> rows.groupBy("city").write(Text.table("groups")),
                         "groupBy does nothing without a reduce. Add one, or leave groupBy out."),
                 refused(rows -> rows.fold(null), "fold is given nothing. Say what it is to use, or leave it out."),
                 refused(
                         rows -> rows.reduce((Reducer<Key, Long, Key, Long>) null),
                         "reduce is given nothing. Say what it is to use, or leave it out."),
+                refused(rows -> rows.top(0, value -> value), "top(0, …): there must be at least 1."),
                 refused(
-                        rows -> rows.map((key, value, out) -> out.emit(key, value), Key.class, Long.class),
-                        "These records are mapped already, and a job maps records once. Let one mapper do both steps."),
-                refused(rows -> rows.reduce(SUM).reduce(SUM), "reduce cannot follow reduce" + ONE_SHUFFLE),
-                refused(rows -> rows.reduce(SUM).sorted(), "sorted cannot follow reduce" + ONE_SHUFFLE),
+                        rows -> rows.byKey().splitWhen((a, b) -> true).count(),
+                        "splitWhen compares neighbouring values, and these have no order. Put sortedBy before it."),
                 refused(
-                        rows -> rows.fold(ADD).map((key, value, out) -> out.emit(key, value), Key.class, Long.class),
-                        "map cannot follow fold" + ONE_SHUFFLE),
-                refused(rows -> rows.fold(ADD).union(rows), "union cannot follow fold" + ONE_SHUFFLE),
+                        rows -> rows.combine(ADD).sortedBy(value -> value).count(),
+                        "combine leaves one value for each key, so sortedBy has nothing to sort. Leave out one of the two."),
                 refused(
-                        rows -> rows.union(rows.fold(ADD)),
-                        "union comes before records with equal keys are brought together, for both datasets. Put the inputs"
-                                + " together first, and group them then."));
+                        rows -> rows.map(value -> List.of(value)).distinct(),
+                        "The function of map returns java.util.List, and Java keeps no more of its type. Return a record, or"
+                                + " write a method that declares the full type and name that: MyClass::myMethod."),
+                refused(
+                        rows -> rows.reduce(SUM).sorted(),
+                        "A later step needs the types that a reducer emits, and Java does not keep those of a lambda. Name"
+                                + " them: byKey().reduce(reducer, Key.class, Value.class)."));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -121,30 +112,20 @@ class PlansTest {
     }
 
     @Test
-    void aSecondReducerOnOneShuffleIsRefused() {
-        String message = refusal(plan -> {
-            Grouped<Key, Long> grouped = mapped(plan).reducers(1);
-            grouped.reduce(SUM).write(Text.table("sums"));
-            grouped.reduce(SEEN).write(Text.table("seen"));
-        });
-        assertEquals(
-                "A job has one reducer, and this plan has two. Let one reducer write to further outputs by name (plan.output"
-                        + " and TaskContext.output), or run a job for each.",
-                message);
+    void foldingByPositionsInAFileIsRefused() {
+        String message = refusal(
+                plan -> plan.read(Text.lines("in")).map(line -> 1L).fold(ADD).write(Text.table("out")));
+        assertTrue(message.endsWith("Choose a key first, with keyBy or groupBy."), message);
     }
 
-    @Test
-    void recordsOfTwoStepsAreNotBothWritten() {
-        String before = "The plan writes what two steps leave, ";
-        assertEquals(before + "reducers and reduce" + TWO_OUTCOMES, refusal(plan -> {
-            Grouped<Key, Long> grouped = mapped(plan).reducers(1);
-            grouped.write(Text.table("all"));
-            grouped.reduce(SUM).write(Text.table("sums"));
-        }));
-        assertEquals(before + "map and map" + TWO_OUTCOMES, refusal(plan -> {
-            mapped(plan).write(Text.table("one"));
-            mapped(plan).write(Text.table("other"));
-        }));
+    /** The only shuffle that a plan needs. */
+    static ShuffleFormat shuffle(JobPlan plan) {
+        List<Action> gathers = plan.needed().stream()
+                .mapToObj(id -> plan.steps().get(id).action())
+                .filter(Action.Gather.class::isInstance)
+                .toList();
+        assertEquals(1, gathers.size());
+        return ((Action.Gather) gathers.get(0)).format();
     }
 
     @Test
@@ -174,8 +155,8 @@ class PlansTest {
             assertThrows(IllegalPlan.class, () -> grouped.reducers(3));
             grouped.reduce(SUM).write(Text.table("out"));
         });
-        assertEquals(2, plan.shuffle().orElseThrow().reducers());
-        assertTrue(plan.shuffle().orElseThrow().fold().isEmpty());
+        assertEquals(2, shuffle(plan).partitions());
+        assertTrue(shuffle(plan).fold().isEmpty());
     }
 
     @Test
@@ -242,16 +223,15 @@ class PlansTest {
                 .write(Text.table("one"))
                 .write(Text.table("two")));
         assertEquals("sums", plan.name());
-        assertEquals(3, plan.shuffle().orElseThrow().reducers());
-        assertTrue(plan.shuffle().orElseThrow().totalOrder());
+        assertEquals(3, shuffle(plan).partitions());
+        assertTrue(shuffle(plan).totalOrder());
         assertEquals(2, plan.outputs().size());
         JobPlan folded = define(described -> {
             Grouped<Key, Long> grouped = mapped(described).fold(ADD).reducers(2);
-            grouped.write(Text.table("one"));
-            grouped.write(Text.table("two"));
+            grouped.write(Text.table("one")).write(Text.table("two"));
         });
-        assertEquals(2, folded.shuffle().orElseThrow().reducers());
-        assertTrue(folded.shuffle().orElseThrow().fold().isPresent());
+        assertEquals(2, shuffle(folded).partitions());
+        assertTrue(shuffle(folded).fold().isPresent());
         assertEquals(2, folded.outputs().size());
     }
 
@@ -267,19 +247,5 @@ class PlansTest {
         assertEquals(
                 1,
                 Plans.define(program, List.of("in", "./--overwrite")).outputs().size());
-    }
-
-    @Test
-    void aUnionOfInputsIsMappedByOneMapper() {
-        JobPlan plan = define(described -> described
-                .read(Text.lines("a"))
-                .union(described.read(Text.lines("b")))
-                .map(KEYED, Key.class, Long.class)
-                .write(Text.table("out")));
-        assertEquals(
-                List.of(List.of("a"), List.of("b")),
-                plan.inputs().stream().map(JobPlan.InputPlan::paths).toList());
-        assertTrue(plan.inputs().stream().allMatch(input -> input.mapper().get() == KEYED));
-        assertTrue(plan.shuffle().isEmpty());
     }
 }

@@ -6,7 +6,6 @@ import io.rondo.api.TaskContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.plan.CounterLimits;
 import io.rondo.plan.CounterNames;
-import io.rondo.plan.JobPlan.OutputPlan;
 import io.rondo.worker.resources.AttemptTimer;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,7 +23,6 @@ final class AttemptContext implements TaskContext {
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    /** @param outputs null if this stage feeds a shuffle */
     AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs) {
         this.attempt = attempt;
         this.id = attempt.id();
@@ -96,9 +94,7 @@ final class AttemptContext implements TaskContext {
     @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
-        if (outputs == null) {
-            throw OutputPlan.unreachable(name);
-        }
+
         requireOwnThread(); // the emitter serves the thread that makes it
         // User code may call this for every record.
         return (Emitter<K, V>) named.computeIfAbsent(

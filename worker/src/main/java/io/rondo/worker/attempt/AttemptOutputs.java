@@ -17,8 +17,8 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.plan.JobPlan.OutputPlan;
 import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.worker.commit.ForeignOutput;
 import io.rondo.worker.resources.AttemptTimer;
@@ -32,6 +32,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,11 +55,14 @@ final class AttemptOutputs implements AutoCloseable {
     /** Open files and writers, the last first. A writer may hold memory outside the heap, so all are closed. */
     private final Deque<Closeable> parts = new ArrayDeque<>();
 
-    private OpenOutput[] mainOutputs = new OpenOutput[0];
+    /** Gives the name of the file in each output, without a suffix. */
+    private final IntFunction<String> partNames;
+
     private boolean ended;
 
     AttemptOutputs(
             AttemptId id,
+            IntFunction<String> partNames,
             JobSubmission submission,
             List<OutputPlan<?, ?>> plans,
             FileStore store,
@@ -66,6 +70,7 @@ final class AttemptOutputs implements AutoCloseable {
             AttemptTimer timer) {
         this.timer = timer;
         this.id = id;
+        this.partNames = partNames;
         this.submission = submission;
         this.plans = plans;
         this.store = store;
@@ -80,26 +85,19 @@ final class AttemptOutputs implements AutoCloseable {
         OutputFiles result(int output);
     }
 
-    /** Opens a file in each main output, so that an attempt without records leaves empty files. */
-    void openMains() throws IOException {
-        List<OpenOutput> opened = new ArrayList<>();
-        for (int i = 0; i < plans.size(); i++) {
-            if (plans.get(i).main()) {
-                opened.add(output(i));
-            }
+    /** Opens the file in a main output, so that an attempt without records leaves an empty one. */
+    Emitter<Object, Object> main(int index) throws IOException {
+        RecordWriter<Object, Object> writer = output(index).writer();
+        if (open.size() == 1) {
+            FaultPoint.ATTEMPT_WRITING.reached();
         }
-        mainOutputs = opened.toArray(OpenOutput[]::new);
-        FaultPoint.ATTEMPT_WRITING.reached();
-    }
-
-    void write(Object key, Object value) {
-        try {
-            for (OpenOutput main : mainOutputs) {
-                main.writer().write(key, value);
+        return (key, value) -> {
+            try {
+                writer.write(key, value);
+            } catch (IOException e) {
+                throw new UncheckedIOException("the output cannot be written: " + e.getMessage(), e);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("the output cannot be written: " + e.getMessage(), e);
-        }
+        };
     }
 
     @SuppressWarnings("unchecked")
@@ -130,7 +128,7 @@ final class AttemptOutputs implements AutoCloseable {
         OutputFormat<Object, Object> format = CompressedOutput.bySetting(
                 ((OutputPlan<Object, Object>) plans.get(index)).format(),
                 submission.settings().getOrDefault(SettingKey.OUTPUT_COMPRESSION.key(), "none"));
-        String name = id.partFile(format.suffix());
+        String name = partNames.apply(index) + format.suffix();
         PrivateOutputFile file = target.inStore() ? inStore(name) : foreign(target, name);
         parts.push(file);
         RecordWriter<Object, Object> writer = format.open(new TimedOutputFile(untilEnded(file), timer));

@@ -38,10 +38,7 @@ public final class Attempts implements AutoCloseable {
         try {
             attempt.begin(thread::interrupt);
             timeouts.enter(attempt, limit, log);
-            JobCode code = source.get();
-            return assignment instanceof Assignment.RunMap
-                    ? new MapAttempt(attempt, code, environment).run()
-                    : new ReduceAttempt(attempt, code, environment).run();
+            return new TaskAttempt(attempt, source.get(), environment).run();
         } catch (Exception | Error e) {
             return failures.report(attempt, e, log.get());
         } finally {

@@ -100,12 +100,16 @@ final class FailureReports {
                 memoryAdvice);
     }
 
-    /** Whether the engine failed to read the values that user code iterated over. */
+    /** Whether the engine failed to read the values that user code iterated over, or a join to buffer them. */
     private static boolean readingFailed(Throwable e) {
         if (!(e instanceof IOException || e instanceof UncheckedIOException)) {
             return false;
         }
-        return thrownByEngine(e);
+        return thrownByEngine(e)
+                || Arrays.stream(e.getStackTrace())
+                        .filter(frame -> !isJava(frame))
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith("io.rondo.plan.task."));
     }
 
     /** Whether user code threw the exception outside of {@link UserCode#call}: in a format, codec or partitioner. */
@@ -161,7 +165,12 @@ final class FailureReports {
     }
 
     private static boolean isUsers(StackTraceElement frame) {
-        return !isJava(frame) && !isEngine(frame);
+        return !isJava(frame) && !isEngine(frame) && !isOfPlan(frame);
+    }
+
+    /** The plan's classes call the user's functions. What they throw is the program's failure, but their frames tell nothing. */
+    private static boolean isOfPlan(StackTraceElement frame) {
+        return frame.getClassName().startsWith("io.rondo.plan.");
     }
 
     /** The exception and its causes, each with the first frames of its trace. */
@@ -191,7 +200,7 @@ final class FailureReports {
     static String currentFrames(StackTraceElement[] trace) {
         List<StackTraceElement> above =
                 Arrays.stream(trace).takeWhile(frame -> !isEngine(frame)).toList();
-        return Stream.concat(above.stream().limit(1), above.stream().skip(1).filter(frame -> !isJava(frame)))
+        return Stream.concat(above.stream().limit(1), above.stream().skip(1).filter(FailureReports::isUsers))
                 .limit(FRAMES)
                 .map(frame -> "\n    at " + frame)
                 .collect(Collectors.joining());
@@ -209,7 +218,7 @@ final class FailureReports {
         List<StackTraceElement> own = new ArrayList<>();
         for (int i = 0; i <= called; i++) {
             boolean shown = i == 0 || !isJava(trace[i]) && !isSameMethod(trace[i - 1], trace[i]);
-            if (shown && !isEngine(trace[i])) {
+            if (shown && !isEngine(trace[i]) && !isOfPlan(trace[i])) {
                 own.add(trace[i]);
             }
         }

@@ -13,8 +13,9 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.submit.JobClassLoader;
 import io.rondo.jobmaster.client.submit.JobPlanner;
-import io.rondo.plan.JobPlan;
 import io.rondo.plan.Plans;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.stage.StageGraph;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.jar.JarFile;
 import java.util.zip.ZipException;
 
@@ -41,6 +44,8 @@ public final class JobCode implements AutoCloseable {
     private final JobFile file;
     private final URLClassLoader loader;
     private final Map<String, Path> sideFiles;
+    private final BroadcastTables tables = new BroadcastTables();
+    private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
 
     private JobCode(JobSubmission submission, JobFile file, URLClassLoader loader, Map<String, Path> sideFiles) {
         this.sideFiles = Map.copyOf(sideFiles);
@@ -122,11 +127,23 @@ public final class JobCode implements AutoCloseable {
      * Defines the plan again, with new user objects for one attempt. Makes the job's class loader the thread's context
      * class loader, since user code may look for it there.
      */
-    public JobPlan plan() {
+    StageGraph graph() {
         Thread.currentThread().setContextClassLoader(loader);
         JobPlan plan = define();
         JobPlanner.requireSame(submission.fingerprint(), plan);
-        return plan;
+        return StageGraph.of(plan, file.sizes());
+    }
+
+    BroadcastTables tables() {
+        return tables;
+    }
+
+    /** The choice of a planning stage. It never changes, so only the first attempts ask the master. */
+    byte[] choice(int stage, Supplier<byte[]> ask) {
+        if (!choices.containsKey(stage)) {
+            choices.put(stage, ask.get());
+        }
+        return choices.get(stage);
     }
 
     private JobPlan define() {

@@ -1,67 +1,54 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.api.Mapper;
 import io.rondo.api.codec.ByteView;
-import io.rondo.api.io.InputFormat;
-import io.rondo.plan.Identity;
-import io.rondo.plan.JobPlan;
-import io.rondo.plan.JobPlan.InputPlan;
-import io.rondo.plan.JobPlan.OutputPlan;
-import io.rondo.plan.JobPlan.ShufflePlan;
-import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.stage.Operation;
+import io.rondo.plan.stage.Operator;
+import io.rondo.plan.stage.StageGraph;
 import java.util.Optional;
 
 /**
- * Passes records as views of their bytes where neither user code nor a format needs objects, so that none are created
- * only to be written again. The results are the same.
+ * Passes records as views of their bytes where neither user code nor a format needs objects, so that none are created only
+ * to be written again. The results are the same.
  */
 final class PassThrough {
     private PassThrough() {}
 
-    /** The format and the mapper of a map, and its shuffle if the records go to reduces. */
-    record Reading(InputFormat<?, ?> format, Mapper<?, ?, ?, ?> mapper, Optional<ShufflePlan<?, ?>> shuffle) {}
-
-    /**
-     * Chooses views if the mapper is the identity and neither a fold, a partitioner nor an output's format needs the
-     * objects.
-     */
-    static Reading map(JobPlan plan, InputPlan<?, ?, ?, ?> input) {
-        Mapper<?, ?, ?, ?> mapper = input.mapper().get();
-        Optional<InputFormat<?, ?>> views = input.format().asViews();
-        boolean takesViews =
-                plan.shuffle().isPresent() ? shuffleTakesViews(plan.shuffle().get()) : written(plan);
-        if (mapper instanceof Identity && views.isPresent() && takesViews) {
-            return new Reading(views.get(), mapper, plan.shuffle().map(PassThrough::ofViews));
-        }
-        return new Reading(input.format(), mapper, plan.shuffle());
+    /** Whether the task that begins with this operator can pass its records on as views. */
+    static boolean possible(StageGraph graph, Operator head) {
+        boolean givesViews = head.operation() instanceof Operation.Read read
+                ? graph.plan().inputs().get(read.input()).format().asViews().isPresent()
+                : head.operation() instanceof Operation.Receive receive
+                        && receive.reducer().isEmpty()
+                        && receive.shuffle().format().partitioner().isEmpty();
+        return givesViews && consumersTakeViews(graph, head, head.operation() instanceof Operation.Read);
     }
 
-    private static boolean shuffleTakesViews(ShufflePlan<?, ?> shuffle) {
-        return shuffle.fold().isEmpty() && shuffle.partitioner().isEmpty();
+    /** @param maySend whether keys and values are both views, as a shuffle needs them; a fold leaves objects */
+    private static boolean consumersTakeViews(StageGraph graph, Operator operator, boolean maySend) {
+        return operator.consumers().stream().map(graph.operators()::get).allMatch(consumer -> {
+            if (consumer.operation() instanceof Operation.Write write) {
+                OutputPlan<?, ?> output = graph.plan().outputs().get(write.output());
+                return output.format().takesViews() && output.directory().isEmpty();
+            }
+            return consumer.operation() instanceof Operation.Send send
+                    ? maySend && !send.shuffle().format().callsFunctions()
+                    : consumer.operation() instanceof Operation.Union && consumersTakeViews(graph, consumer, maySend);
+        });
     }
 
-    /** Whether the main outputs take views in place of strings. */
-    static boolean written(JobPlan plan) {
-        return plan.outputs().stream()
-                .filter(OutputPlan::main)
-                .allMatch(output -> output.format().takesViews());
-    }
-
-    private static ShufflePlan<Object, Object> ofViews(ShufflePlan<?, ?> shuffle) {
-        return new ShufflePlan<>(
-                ofViews(shuffle.keys(), Codecs.key(ByteView.class)),
-                ofViews(shuffle.values(), Codecs.value(ByteView.class)),
+    /** The same shape for records that are views. */
+    static ShuffleShape<Object, Object> ofViews(ShuffleShape<Object, Object> shape) {
+        DataType view = DataType.of(ByteView.class);
+        return new ShuffleShape<>(
+                shape.keys().plain() ? Codecs.key(view) : shape.keys(),
+                shape.values().plain() ? Codecs.value(view) : shape.values(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
-                shuffle.groupComponents(),
-                shuffle.totalOrder(),
-                shuffle.reducers());
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Codec<Object> ofViews(Codec<?> codec, Codec<ByteView> views) {
-        return (Codec<Object>) (codec.plain() ? views : codec);
+                shape.boundaries(),
+                shape.partitions());
     }
 }

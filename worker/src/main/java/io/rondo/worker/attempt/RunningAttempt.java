@@ -2,9 +2,11 @@ package io.rondo.worker.attempt;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.resources.AttemptTimer;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -56,6 +58,13 @@ public final class RunningAttempt {
     /** Measures the attempt's time; for the attempt's thread. */
     AttemptTimer timer() {
         return timer;
+    }
+
+    /** The timer's counters; for the attempt's thread. */
+    Map<String, Long> times() {
+        Map<String, Long> counters = new TreeMap<>();
+        timer.count(id.kind() == StageKind.MAP ? "map" : "reduce", counters);
+        return counters;
     }
 
     /** Passes on a report of the running attempt. */

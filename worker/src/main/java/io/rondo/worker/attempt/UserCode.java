@@ -2,7 +2,7 @@ package io.rondo.worker.attempt;
 
 import java.util.concurrent.CancellationException;
 
-/** Calls the user's code and marks the exceptions that it throws. */
+/** Marks the exceptions that the user's code throws. */
 final class UserCode {
     private UserCode() {}
 
@@ -20,21 +20,22 @@ final class UserCode {
         }
     }
 
-    static void call(CheckedEmitter<?, ?> emitter, Call call) throws Exception {
+    /** @param check throws an earlier failure of the engine, which the user's code may have caught or wrapped */
+    static void call(Call check, Call call) throws Exception {
         try {
             call.run();
         } catch (Exception | Error e) {
-            throw failure(emitter, e);
+            check.run();
+            throw failure(e);
         }
-        emitter.check();
+        check.run();
     }
 
     /**
-     * Decides which exception to throw when user code has thrown {@code e}: an earlier failure to emit, a cancellation
+     * Decides which exception to throw when user code has thrown {@code e}:  a cancellation
      * as it is, or else the user's failure.
      */
-    static Exception failure(CheckedEmitter<?, ?> emitter, Throwable e) {
-        emitter.check();
+    static Exception failure(Throwable e) {
         if (isJvmFailure(e)) {
             throw (Error) e;
         }

@@ -1,9 +1,9 @@
 package io.rondo.worker.merge;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.segment.SegmentCursor;
 import java.io.IOException;
 import java.util.Arrays;

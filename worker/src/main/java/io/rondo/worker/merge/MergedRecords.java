@@ -1,9 +1,10 @@
 package io.rondo.worker.merge;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.SegmentCursor;
@@ -26,7 +27,9 @@ public final class MergedRecords<K, V> implements AutoCloseable {
 
     private final ByteInput input = new ByteInput();
     private final ByteView keyView = new ByteView();
-    private final ByteView valueView = new ByteView();
+    /** Unlike a plain view, it knows the encoding of null. */
+    private final Codec<ByteView> valueViews = Codecs.value(ByteView.class);
+
     private byte[] lastKey = new byte[64];
     private int lastLength;
     private long records;
@@ -117,10 +120,8 @@ public final class MergedRecords<K, V> implements AutoCloseable {
             return folded.value();
         }
         SegmentCursor record = merger.current();
-        Codec<V> codec = shape.values();
-        return views && codec.plain()
-                ? valueView.set(record.valueBytes(), record.valueOffset, record.valueLength)
-                : codec.read(input.reset(record.valueBytes(), record.valueOffset, record.valueLength));
+        Codec<?> codec = views && shape.values().plain() ? valueViews : shape.values();
+        return codec.read(input.reset(record.valueBytes(), record.valueOffset, record.valueLength));
     }
 
     /** Number of records so far, before folding. */

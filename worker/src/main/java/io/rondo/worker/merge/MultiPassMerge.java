@@ -1,6 +1,6 @@
 package io.rondo.worker.merge;
 
-import io.rondo.plan.ShuffleShape;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.segment.SegmentSource;
 import io.rondo.worker.segment.SegmentWriter;

@@ -1,7 +1,7 @@
 package io.rondo.worker.merge;
 
 import io.rondo.base.lifecycle.DaemonThreads;
-import io.rondo.plan.ShuffleShape;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.SegmentSource;

@@ -1,8 +1,9 @@
 package io.rondo.worker.merge;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.SegmentCursor;
@@ -20,7 +21,7 @@ import java.util.NoSuchElementException;
  * <p>With a fold there is one value for each distinct key. That is one for each group, unless only a part of the key
  * determines the group.
  */
-public final class ReduceInput<K, V> implements AutoCloseable {
+public final class ReduceInput<K, V> implements Groups<K, V>, AutoCloseable {
     private final ShuffleShape<K, V> shape;
     private final Merger merger;
     private final MultiPassMerge<K, V> merge;
@@ -74,8 +75,18 @@ public final class ReduceInput<K, V> implements AutoCloseable {
     }
 
     /** Moves to the next group and skips the remaining values of this one. */
+    @Override
     public boolean nextGroup() throws IOException {
         check();
+        try {
+            return moveToNextGroup();
+        } catch (IOException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    private boolean moveToNextGroup() throws IOException {
         if (!started) {
             started = true;
             available = merger.next();
@@ -132,6 +143,7 @@ public final class ReduceInput<K, V> implements AutoCloseable {
      * determines the group and the rest differs: user code may keep the key. A reducer that needs data of each record
      * must find it in the record's value.
      */
+    @Override
     public K key() {
         return key;
     }
@@ -145,12 +157,11 @@ public final class ReduceInput<K, V> implements AutoCloseable {
      * The group's values. They can be iterated over once; a second iterator is refused. A view is valid until the next
      * value.
      */
+    @Override
     public Iterable<V> values() {
         return () -> {
             if (iterated) {
-                throw new IllegalStateException(
-                        "the values of a group can be iterated over once, since they are streamed and"
-                                + " not kept. Keep what is needed again.");
+                throw Groups.iteratedTwice();
             }
             iterated = true;
             return shape.fold().isPresent() ? new FoldedValues(shape.fold().get()) : new Values();

@@ -1,7 +1,7 @@
 package io.rondo.worker.merge;
 
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.segment.SegmentCursor;
 import io.rondo.worker.segment.SegmentSource;

@@ -5,13 +5,14 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
-/** Writes a scratch file and measures the time. To be used through a buffer. */
+/** Appends to a scratch file and measures the time. To be used through a buffer. */
 public final class SpillOutputStream extends FilterOutputStream {
     private final AttemptTimer timer;
 
     public SpillOutputStream(Path file, AttemptTimer timer) throws IOException {
-        super(Files.newOutputStream(file));
+        super(Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         this.timer = timer;
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.worker.resources;
 
+import io.rondo.plan.stage.JobSizes;
 import java.nio.file.Path;
 
 /**
@@ -8,20 +9,22 @@ import java.nio.file.Path;
  * @param memoryBytes the attempt's equal part of the worker's memory; sizes of tables and merges follow from it
  * @param scratch the directory for data that does not fit into memory
  * @param share the budget for tables and for segments in memory
+ * @param foldArena the bytes of keys that are folded in memory
+ * @param fanIn how many segments are merged at once
  */
-public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share) {
+public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
+    /** Open segments take up to a quarter of the memory. With the default heap that is enough for all maps of 10 GB. */
+    public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share) {
+        this(memoryBytes, scratch, share, MIN_ARENA, (int)
+                Math.max(MIN_OPEN_SEGMENTS, Math.min(MAX_OPEN_SEGMENTS, memoryBytes / 4 / OPEN_SEGMENT)));
+    }
+
     /** For an attempt that is alone on its worker. */
     public DataSettings(long memoryBytes, Path scratch) {
         this(memoryBytes, scratch, new WorkerMemory(memoryBytes, 1).open());
     }
 
     private static final int MIN_ARENA = 256 << 10;
-    /**
-     * Table and keys together should fit into a core's own cache, which had 2 MiB where this was measured. 34 million
-     * words on two threads took 109 ns a word with 1 MiB, 102 with 2 and 107 with 4, mostly before the segments were
-     * merged.
-     */
-    private static final int MAX_FOLD_ARENA = 2 << 20;
 
     /**
      * Smaller arenas are sorted within the cache and touch less fresh memory; the segments are merged once in any case.
@@ -38,16 +41,15 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
 
     private static final int MIN_OPEN_SEGMENTS = 16;
 
-    /**
-     * How many segments are merged at once; they take up to a quarter of the memory. With the default heap that is
-     * enough for all maps of 10 GB.
-     */
-    public int fanIn() {
-        return (int) Math.max(MIN_OPEN_SEGMENTS, Math.min(MAX_OPEN_SEGMENTS, memoryBytes / 4 / OPEN_SEGMENT));
+    /** With the job's sizes for all that decides in which order values are folded, so that any worker writes the same bytes. */
+    public DataSettings fixedBy(JobSizes sizes) {
+        return new DataSettings(memoryBytes, scratch, share, sizes.foldBuffer(), sizes.mergeWidth());
     }
 
-    public int foldArena() {
-        return (int) Math.max(MIN_ARENA, Math.min(MAX_FOLD_ARENA, memoryBytes / 4));
+    /** For one of the shuffles that a task sends. Two may have a whole arena each. */
+    public DataSettings sharedBy(int shuffles) {
+        return new DataSettings(
+                memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn);
     }
 
     public int sortArena() {

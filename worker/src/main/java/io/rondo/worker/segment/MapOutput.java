@@ -1,6 +1,7 @@
 package io.rondo.worker.segment;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The output of a finished map: one file with a segment for each partition. */
@@ -25,5 +26,15 @@ public record MapOutput(Path file, List<Segment> segments) {
             digest = 31 * digest + segment.digest();
         }
         return digest;
+    }
+
+    /** This output with the segments that were appended to its file. */
+    public MapOutput followedBy(MapOutput appended) {
+        long shift = length();
+        List<Segment> all = new ArrayList<>(segments);
+        for (Segment next : appended.segments) {
+            all.add(new Segment(shift + next.offset, next.length, next.records, next.digest));
+        }
+        return new MapOutput(file, all);
     }
 }

@@ -74,7 +74,7 @@ public final class Fetcher implements AutoCloseable {
 
     private final ConcurrentLinkedQueue<Path> files = new ConcurrentLinkedQueue<>();
     /** Segments that are read from other attempts' files instead of being copied. */
-    private final Map<MapLocation, SegmentSource> inPlace = new ConcurrentHashMap<>();
+    private final Map<SegmentSource, MapLocation> inPlace = new ConcurrentHashMap<>();
 
     /** Bytes of this partition, and of all, in map outputs on this worker. */
     private long partitionBytes;
@@ -118,22 +118,44 @@ public final class Fetcher implements AutoCloseable {
     }
 
     /**
+     * The segments that an attempt wants of one stage.
+     *
+     * @param tasks of the stage
+     * @param segment the index of the segment in each task's map output
+     */
+    public record Wanted(AttemptId reader, int stage, int tasks, int segment) {}
+
+    /** The choice of a planning stage that is done. */
+    public byte[] choice(String job, int stage) {
+        MapLocations reply = master.call(
+                WorkerProtocol.LOCATE_MAPS, new WorkerProtocol.LocateMaps(job, -1, new byte[0], stage), TIMEOUT);
+        if (reply.jobOver()) {
+            throw new CancellationException("the job is over");
+        }
+        return reply.choice().content();
+    }
+
+    /**
      * Returns all segments of the partition, in the order of their maps. Fetches each as soon as its map is done, and
      * blocks until all are there.
      *
      * @param progress called on the calling thread with the number of segments so far
      */
-    public List<SegmentSource> fetch(AttemptId reduce, int maps, Consumer<Report> reports, IntConsumer progress)
+    public List<SegmentSource> fetch(Wanted wanted, Consumer<Report> reports, IntConsumer progress)
             throws IOException, InterruptedException {
         Map<Integer, SegmentSource> fetched = new TreeMap<>();
         BitSet located = new BitSet();
+        int maps = wanted.tasks();
         long known = -1;
         while (fetched.size() < maps) {
             WorkerProtocol.LocateMaps request =
-                    new WorkerProtocol.LocateMaps(reduce.job(), known, located.toByteArray());
+                    new WorkerProtocol.LocateMaps(wanted.reader().job(), known, located.toByteArray(), wanted.stage());
             MapLocations locations = master.call(WorkerProtocol.LOCATE_MAPS, request, TIMEOUT);
             if (locations.jobOver()) {
                 throw new CancellationException("the job is over");
+            }
+            if (locations.skipped()) {
+                return List.of();
             }
             known = locations.version();
             List<MapLocation> missing = locations.maps().stream()
@@ -142,7 +164,7 @@ public final class Fetcher implements AutoCloseable {
             if (fetched.size() + missing.size() == maps) {
                 memory.mapsDone();
             }
-            fetchAll(missing, reduce, reports, fetched);
+            fetchAll(missing, wanted, reports, fetched);
             fetched.keySet().forEach(located::set);
             progress.accept(fetched.size());
             if (!locations.more()) {
@@ -160,21 +182,18 @@ public final class Fetcher implements AutoCloseable {
     }
 
     private void fetchAll(
-            List<MapLocation> locations,
-            AttemptId reduce,
-            Consumer<Report> reports,
-            Map<Integer, SegmentSource> fetched)
+            List<MapLocation> locations, Wanted wanted, Consumer<Report> reports, Map<Integer, SegmentSource> fetched)
             throws IOException, InterruptedException {
         Map<String, List<MapLocation>> elsewhere = new LinkedHashMap<>();
         for (MapLocation location : locations) {
             Optional<MapOutput> here =
                     location.worker().equals(worker) ? local.find(location.attempt()) : Optional.empty();
             if (here.isPresent()) {
-                partitionBytes += here.get().segments().get(reduce.task()).length();
+                partitionBytes += here.get().segments().get(wanted.segment()).length();
                 allBytes += here.get().length();
                 fetched.put(
                         location.attempt().task(),
-                        readInPlace(location, here.get().source(reduce.task())));
+                        readInPlace(location, here.get().source(wanted.segment())));
             } else {
                 elsewhere
                         .computeIfAbsent(location.worker(), key -> new ArrayList<>())
@@ -184,7 +203,7 @@ public final class Fetcher implements AutoCloseable {
         List<Callable<Optional<SegmentSource>>> remote = new ArrayList<>();
         List<Integer> tasks = new ArrayList<>();
         for (List<MapLocation> ofOneWorker : elsewhere.values()) {
-            Map<AttemptId, MapOutput> near = hostLocal.find(ofOneWorker, reduce.task());
+            Map<AttemptId, MapOutput> near = hostLocal.find(ofOneWorker, wanted.segment());
             for (MapLocation location : ofOneWorker) {
                 int map = location.attempt().task();
                 MapOutput output = near.get(location.attempt());
@@ -192,7 +211,7 @@ public final class Fetcher implements AutoCloseable {
                     fetched.put(map, readInPlace(location, output.source(0)));
                 } else {
                     tasks.add(map);
-                    remote.add(() -> fetch(location, reduce, reports));
+                    remote.add(() -> fetch(location, wanted, reports));
                 }
             }
         }
@@ -229,7 +248,7 @@ public final class Fetcher implements AutoCloseable {
     }
 
     private SegmentSource readInPlace(MapLocation map, SegmentSource source) {
-        inPlace.put(map, source);
+        inPlace.put(source, map);
         return source;
     }
 
@@ -237,14 +256,14 @@ public final class Fetcher implements AutoCloseable {
      * Fetches one segment. Returns empty if all tries failed, which was reported to the master. Throws only if this
      * worker cannot store the segment.
      */
-    private Optional<SegmentSource> fetch(MapLocation location, AttemptId reduce, Consumer<Report> reports)
+    private Optional<SegmentSource> fetch(MapLocation location, Wanted wanted, Consumer<Report> reports)
             throws IOException {
         String failure = "";
         for (int i = 0; i < MAX_TRIES && !Thread.currentThread().isInterrupted(); i++) {
             LockSupport.parkNanos(i * PAUSE);
             SegmentBuffer buffer = new SegmentBuffer(memory, scratch.resolve("fetched-" + UUID.randomUUID()));
             try {
-                return Optional.of(fetchOverNetwork(location, reduce.task(), buffer));
+                return Optional.of(fetchOverNetwork(location, wanted.segment(), buffer));
             } catch (SegmentBuffer.Failed e) {
                 buffer.discard();
                 throw e;
@@ -253,7 +272,7 @@ public final class Fetcher implements AutoCloseable {
                 failure = e.getMessage() == null ? e.toString() : e.getMessage();
             }
         }
-        reports.accept(new Report.FetchFailed(reduce, location.attempt(), failure, false, location.worker()));
+        reports.accept(new Report.FetchFailed(wanted.reader(), location.attempt(), failure, false, location.worker()));
         return Optional.empty();
     }
 
@@ -265,16 +284,16 @@ public final class Fetcher implements AutoCloseable {
      */
     public int reportDamagedOutputs(AttemptId reduce, Consumer<Report> reports) {
         int damaged = 0;
-        for (Map.Entry<MapLocation, SegmentSource> one : inPlace.entrySet()) {
+        for (Map.Entry<SegmentSource, MapLocation> one : inPlace.entrySet()) {
             try {
-                SegmentCheck.check(one.getValue());
+                SegmentCheck.check(one.getKey());
             } catch (CorruptSegment | NoSuchFileException e) {
-                MapLocation map = one.getKey();
+                MapLocation map = one.getValue();
                 reports.accept(new Report.FetchFailed(reduce, map.attempt(), e.toString(), true, map.worker()));
                 damaged++;
             } catch (IOException e) {
                 // not necessarily damaged
-                LOG.debug("{} could not be checked: {}", one.getKey().attempt(), e.toString());
+                LOG.debug("{} could not be checked: {}", one.getValue().attempt(), e.toString());
             }
         }
         return damaged;

@@ -1,10 +1,10 @@
 package io.rondo.worker.sort;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.KeyHash;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.LongValueCodec;
+import io.rondo.plan.shuffle.KeyHash;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.segment.SegmentWriter;
 import java.io.IOException;

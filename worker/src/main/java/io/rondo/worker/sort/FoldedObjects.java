@@ -1,9 +1,11 @@
 package io.rondo.worker.sort;
 
 import io.rondo.api.Combiner;
+import io.rondo.plan.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.ImmutableTypes;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -77,7 +79,7 @@ final class FoldedObjects<V> {
 
     /** Records are always encoded: their accessors may throw, which must fail this emit and not a later spill. */
     private V immutableCopy(V value) {
-        if (!(value instanceof Record) && ImmutableTypes.isImmutable(value)) {
+        if (value instanceof Accumulator || !(value instanceof Record) && ImmutableTypes.isImmutable(value)) {
             return value;
         }
         scratch.position = 0;

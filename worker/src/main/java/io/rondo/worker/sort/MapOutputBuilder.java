@@ -1,7 +1,7 @@
 package io.rondo.worker.sort;
 
 import io.rondo.api.Emitter;
-import io.rondo.plan.ShuffleShape;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.merge.SpillMerge;
 import io.rondo.worker.merge.SpillOutputStream;
 import io.rondo.worker.merge.Spills;
@@ -32,7 +32,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
     private final AttemptTimer timer;
     private boolean finished;
 
-    /** @param file written by {@link #finish}; must not exist */
+    /** @param file {@link #finish} appends to it, and counts offsets from where it began */
     public MapOutputBuilder(ShuffleShape<K, V> shape, DataSettings settings, Path file, AttemptTimer timer) {
         this.timer = timer;
         this.file = file;

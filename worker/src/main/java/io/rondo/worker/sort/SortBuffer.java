@@ -1,6 +1,6 @@
 package io.rondo.worker.sort;
 
-import io.rondo.plan.ShuffleShape;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.segment.SegmentWriter;
 import java.io.IOException;

@@ -17,8 +17,8 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.plan.JobPlan;
 import io.rondo.plan.Plans;
+import io.rondo.plan.graph.JobPlan;
 import io.rondo.worker.commit.ForeignOutput;
 import io.rondo.worker.resources.AttemptTimer;
 import java.io.IOException;
@@ -77,6 +77,7 @@ class AttemptOutputsTest {
                 new JobSubmission("submission", "name", "user", code, "", "/job", 1, 0, targets, Map.of());
         return new AttemptOutputs(
                 new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0),
+                output -> "part",
                 submission,
                 plan.outputs(),
                 null,
@@ -109,7 +110,8 @@ class AttemptOutputsTest {
     @Test
     void aFileWhoseWriterCannotBeOpenedIsClosed() throws IOException {
         try (AttemptOutputs outputs = outputs(List.of(new Broken(true), new Broken(false)))) {
-            assertThrows(IOException.class, outputs::openMains);
+            outputs.main(0);
+            assertThrows(IOException.class, () -> outputs.main(1));
             assertEquals(2, openFiles());
         }
         assertEquals(0, openFiles());
@@ -118,7 +120,9 @@ class AttemptOutputsTest {
     @Test
     void aFileThatFailsToCloseDoesNotKeepOthersOpen() throws IOException {
         try (AttemptOutputs outputs = outputs(List.of(new Broken(true), new Broken(true), new Broken(true)))) {
-            outputs.openMains();
+            for (int output = 0; output < 3; output++) {
+                outputs.main(output);
+            }
             assertEquals(3, openFiles());
             Disk.deleteTree(directory); // so that the entry of a closed file cannot be made durable
         }

@@ -130,7 +130,7 @@ class FailureReportsTest {
                 AttemptTimer.Work.WRITING);
         Exception thrown = assertThrows(
                 Exception.class,
-                () -> UserCode.call(emitter, () -> {
+                () -> UserCode.call(emitter::check, () -> {
                     try {
                         emitter.emit("key", List.of());
                     } catch (RuntimeException e) {
@@ -175,7 +175,7 @@ class FailureReportsTest {
                 AttemptTimer.Work.WRITING);
         Throwable told = assertThrows(
                 Throwable.class,
-                () -> UserCode.call(emitter, () -> {
+                () -> UserCode.call(emitter::check, () -> {
                     for (String key : List.of("good", "bad", "next")) {
                         try {
                             emitter.emit(key, 1);
@@ -196,7 +196,8 @@ class FailureReportsTest {
         CheckedEmitter<Object, Object> emitter = new CheckedEmitter<>(
                 attempt, (key, value) -> emitters.get(0).emit("inner", value), AttemptTimer.Work.WRITING);
         emitters.add(emitter);
-        Exception told = assertThrows(Exception.class, () -> UserCode.call(emitter, () -> emitter.emit("outer", 1)));
+        Exception told =
+                assertThrows(Exception.class, () -> UserCode.call(emitter::check, () -> emitter.emit("outer", 1)));
         assertEquals("emitted-within", report(told).code());
         assertEquals(ErrorKind.USER, report(told).kind());
     }
@@ -208,7 +209,7 @@ class FailureReportsTest {
                 new CheckedEmitter<>(attempt, (key, value) -> taken.add(key), AttemptTimer.Work.WRITING);
         Exception told = assertThrows(
                 Exception.class,
-                () -> UserCode.call(emitter, () -> {
+                () -> UserCode.call(emitter::check, () -> {
                     Thread other = new Thread(() -> {
                         try {
                             emitter.emit("a", 1);

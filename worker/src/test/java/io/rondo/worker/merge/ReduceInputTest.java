@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.SegmentSource;

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.Combiner;
 import io.rondo.api.codec.Descending;
 import io.rondo.base.disk.Disk;
-import io.rondo.plan.JobPlan.ShufflePlan;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.local.LocalShuffle;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.MapOutput;
@@ -75,11 +74,7 @@ class ShuffleOracleTest {
             this.directory = Files.createTempDirectory("shuffle");
             this.memory = memory;
             this.shape = new ShuffleShape<>(keys, values, fold, Optional.empty(), List.of(), partitions);
-            this.oracle = new LocalShuffle<>(
-                    new ShufflePlan<>(
-                            keys, values, fold, Optional.empty(), Optional.empty(), List.of(), false, partitions),
-                    List.of(),
-                    partitions);
+            this.oracle = new LocalShuffle<>(shape);
         }
 
         private DataSettings settings() {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.codec.Descending;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.rondo.worker.segment;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

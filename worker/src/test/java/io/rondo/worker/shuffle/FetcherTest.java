@@ -21,8 +21,8 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.merge.ReduceInput;
 import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.DataSettings;
@@ -129,7 +129,7 @@ class FetcherTest {
     }
 
     private void fetches(Fetcher fetcher, int maps) throws Exception {
-        List<SegmentSource> sources = fetcher.fetch(REDUCE, maps, reports::add, fetched -> {});
+        List<SegmentSource> sources = fetcher.fetch(wanted(maps), reports::add, fetched -> {});
         assertEquals(maps, sources.size());
         long records = 0;
         try (ReduceInput<String, Long> input = ReduceInput.merge(
@@ -213,8 +213,7 @@ class FetcherTest {
         locate(dead.location());
         try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
             List<SegmentSource> sources = fetcher.fetch(
-                    REDUCE,
-                    1,
+                    wanted(1),
                     report -> {
                         reports.add(report);
                         locate(again.location());
@@ -269,7 +268,7 @@ class FetcherTest {
         MapOutput.Segment segment = damaged.output.segments().get(1);
         flipBit(damaged.output, segment.offset() + segment.length() / 2);
         try (Fetcher fetcher = neighbour()) {
-            fetcher.fetch(REDUCE, 3, reports::add, fetched -> {});
+            fetcher.fetch(wanted(3), reports::add, fetched -> {});
             assertEquals(List.of(), reports);
             Files.delete(gone.output.file());
             assertEquals(2, fetcher.reportDamagedOutputs(REDUCE, reports::add));
@@ -292,8 +291,7 @@ class FetcherTest {
         locate(damaged.location());
         try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
             List<SegmentSource> sources = fetcher.fetch(
-                    REDUCE,
-                    1,
+                    wanted(1),
                     report -> {
                         reports.add(report);
                         locate(sound.location());
@@ -308,7 +306,7 @@ class FetcherTest {
     void aJobThatIsOverEndsTheFetch() throws IOException {
         locations = new MapLocations(1, true, List.of());
         try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
-            assertThrows(CancellationException.class, () -> fetcher.fetch(REDUCE, 1, reports::add, fetched -> {}));
+            assertThrows(CancellationException.class, () -> fetcher.fetch(wanted(1), reports::add, fetched -> {}));
         }
     }
 
@@ -317,7 +315,7 @@ class FetcherTest {
         try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
             Thread.currentThread().interrupt();
             RondoException stopped =
-                    assertThrows(RondoException.class, () -> fetcher.fetch(REDUCE, 1, reports::add, fetched -> {}));
+                    assertThrows(RondoException.class, () -> fetcher.fetch(wanted(1), reports::add, fetched -> {}));
             assertTrue(Thread.interrupted());
             assertEquals("interrupted", stopped.code());
         }
@@ -353,5 +351,9 @@ class FetcherTest {
         try (Stream<Path> left = Files.list(directory.resolve("mine").resolve("j1-1"))) {
             assertEquals(List.of(), left.toList());
         }
+    }
+
+    private static Fetcher.Wanted wanted(int maps) {
+        return new Fetcher.Wanted(REDUCE, StageKind.MAP.stage(), maps, REDUCE.task());
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Combiner;
 import io.rondo.api.codec.ByteView;
-import io.rondo.plan.ShuffleShape;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.segment.SegmentCursor;
 import io.rondo.worker.segment.SegmentSource;

@@ -16,4 +16,16 @@ public final class ByteInput {
     public int remaining() {
         return limit - position;
     }
+
+    /** Reads what {@link ByteOutput#writeLength} wrote. */
+    public int readLength() {
+        int length = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = bytes[position++];
+            length |= (next & 0x7F) << shift;
+            if (next >= 0) {
+                return length;
+            }
+        }
+    }
 }

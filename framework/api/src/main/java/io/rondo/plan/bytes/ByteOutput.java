@@ -63,4 +63,13 @@ public class ByteOutput {
         }
         position += length;
     }
+
+    /** Writes a number that is not negative in one to five bytes, seven bits in each. */
+    public final void writeLength(int length) {
+        int rest = length;
+        for (; rest > 0x7F; rest >>>= 7) {
+            writeByte(rest | 0x80);
+        }
+        writeByte(rest);
+    }
 }

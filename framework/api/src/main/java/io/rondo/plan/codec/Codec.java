@@ -3,6 +3,7 @@ package io.rondo.plan.codec;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.util.Arrays;
 
 /**
  * Encodes and decodes values of a type. A codec may read to the end of its input; the caller sets the limit.
@@ -41,5 +42,17 @@ public interface Codec<T> {
      */
     default int groupLength(byte[] bytes, int offset, int length) {
         return length;
+    }
+
+    /** The encoding of a value, in an array of its own. */
+    default byte[] encode(T value) {
+        ByteOutput out = new ByteOutput(32);
+        write(value, out);
+        return Arrays.copyOf(out.bytes, out.position);
+    }
+
+    /** The value of an encoding. It may be a view of the array. */
+    default T decode(byte[] bytes) {
+        return read(new ByteInput().reset(bytes, 0, bytes.length));
     }
 }

@@ -36,4 +36,9 @@ public final class ByteLines extends LineFormat<Long, ByteView> {
     public String name() {
         return "byte-lines";
     }
+
+    @Override
+    public boolean keysArePositions() {
+        return true;
+    }
 }

@@ -34,4 +34,9 @@ public final class TextLines extends LineFormat<Long, String> {
     public String name() {
         return "text-lines";
     }
+
+    @Override
+    public boolean keysArePositions() {
+        return true;
+    }
 }

@@ -112,6 +112,11 @@ public enum SettingKey {
             "64m",
             SettingRule.POSITIVE_SIZE,
             "Input of a map task; smaller blocks are combined up to this size."),
+    BROADCAST_LIMIT(
+            "rondo.broadcast-limit",
+            "128m",
+            SettingRule.SIZE,
+            "The largest side of a join that is sent to every task, by its size in memory; 0 for none."),
     REDUCERS(
             "rondo.reducers",
             "0",

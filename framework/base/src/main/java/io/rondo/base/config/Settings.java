@@ -21,8 +21,8 @@ import java.util.TreeMap;
  * suggestion, a bad value with USER {@code bad-setting}, even if this process does not use the setting.
  */
 public final class Settings {
-    private static final Set<SettingKey> JOB_SETTINGS =
-            EnumSet.of(SettingKey.OUTPUT_COMPRESSION, SettingKey.SPECULATION, SettingKey.TASK_TIMEOUT);
+    private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
+            SettingKey.BROADCAST_LIMIT, SettingKey.OUTPUT_COMPRESSION, SettingKey.SPECULATION, SettingKey.TASK_TIMEOUT);
 
     private final EnumMap<SettingKey, String> given;
 

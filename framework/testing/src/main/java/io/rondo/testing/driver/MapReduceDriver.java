@@ -89,7 +89,7 @@ public final class MapReduceDriver<K, V, K2, V2, K3, V3> extends Driver<K3, V3, 
     Outcome<K3, V3> run(Given given) throws Exception {
         DataType[] types = Generics.arguments(mapper, Mapper.class);
         LocalShuffle<K2, V2> shuffle = Shuffles.of(types[2], types[3], groupComponents, fold);
-        RecordingContext mapping = RecordingContext.beforeShuffle(given);
+        RecordingContext mapping = new RecordingContext("map", given);
         MapDriver.map(Driver.<Mapper<K, V, K2, V2>>instance(mapper), inputs, mapping, mapping.guarded(shuffle::add));
         mapping.check();
         RecordingContext reducing = mapping.afterShuffle();

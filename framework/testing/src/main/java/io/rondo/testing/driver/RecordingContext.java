@@ -3,7 +3,6 @@ package io.rondo.testing.driver;
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.plan.JobPlan.OutputPlan;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.TaskThread;
 import java.nio.file.Path;
@@ -25,7 +24,6 @@ final class RecordingContext implements TaskContext {
         this(stage, given, new KeptCounters(), new TreeMap<>());
     }
 
-    /** @param outputs null if this stage feeds a shuffle */
     private RecordingContext(
             String stage, Given given, KeptCounters counters, Map<String, List<Pair<Object, Object>>> outputs) {
         this.attempt = stage + "-00000-0";
@@ -34,14 +32,9 @@ final class RecordingContext implements TaskContext {
         this.outputs = outputs;
     }
 
-    /** The context of a mapper that feeds a shuffle. */
-    static RecordingContext beforeShuffle(Given given) {
-        return new RecordingContext("map", given, new KeptCounters(), null);
-    }
-
-    /** The context of the reducer after the shuffle, with the same counters. */
+    /** The context of the reducer after the shuffle, with the same counters and outputs. */
     RecordingContext afterShuffle() {
-        return new RecordingContext("reduce", given, counters, new TreeMap<>());
+        return new RecordingContext("reduce", given, counters, outputs);
     }
 
     /** A job's settings, and its files by name. */
@@ -84,9 +77,7 @@ final class RecordingContext implements TaskContext {
 
     @Override
     public <K, V> Emitter<K, V> output(String name) {
-        if (outputs == null) {
-            throw OutputPlan.unreachable(name);
-        }
+
         return guarded((key, value) -> outputs.computeIfAbsent(name, unused -> new ArrayList<>())
                 .add(new Pair<>(Serialised.copy(key), Serialised.copy(value))));
     }

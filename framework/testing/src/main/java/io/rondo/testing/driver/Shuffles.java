@@ -1,11 +1,11 @@
 package io.rondo.testing.driver;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.JobPlan.ShufflePlan;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.local.LocalShuffle;
+import io.rondo.plan.shuffle.ShuffleShape;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,15 +16,12 @@ final class Shuffles {
     static <K, V> LocalShuffle<K, V> of(
             DataType keyType, DataType valueType, List<String> groupComponents, Optional<Combiner<V>> fold) {
         Codec<K> keys = Codecs.key(keyType);
-        ShufflePlan<K, V> plan = new ShufflePlan<>(
+        return new LocalShuffle<>(new ShuffleShape<>(
                 groupComponents.isEmpty() ? keys : Codecs.grouped(keys, groupComponents),
                 Codecs.value(valueType),
                 fold,
                 Optional.empty(),
-                Optional.empty(),
-                groupComponents,
-                false,
-                1);
-        return new LocalShuffle<>(plan, List.of(), 1);
+                List.of(),
+                1));
     }
 }

@@ -291,11 +291,11 @@ class DriverTest {
     }
 
     @Test
-    void aMapperThatFeedsAShuffleHasNoOutputsAsOnACluster() {
-        IllegalStateException refused = assertThrows(
-                IllegalStateException.class,
-                () -> MapReduceDriver.of(Words.class, Sum.class).run());
-        assertTrue(refused.getMessage().contains("aside"), refused.getMessage());
+    void aMapperThatFeedsAShuffleWritesToNamedOutputsToo() throws Exception {
+        MapReduceDriver.of(Words.class, Long::sum)
+                .input(3L, " ")
+                .expectIn("aside", 3L, " ")
+                .verify();
     }
 
     @Test

@@ -4,10 +4,11 @@ import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.plan.JobPlan.OutputPlan;
+import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.LocalEngine;
 import io.rondo.plan.local.TaskThread;
+import io.rondo.plan.task.StrictEmitter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +25,6 @@ final class LocalContext implements TaskContext {
     private String input = "";
     private long offset;
 
-    /** @param outputs null if this stage feeds a shuffle */
     LocalContext(
             AttemptId id,
             LocalEngine.Job job,
@@ -79,9 +79,7 @@ final class LocalContext implements TaskContext {
     @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
-        if (outputs == null) {
-            throw OutputPlan.unreachable(name);
-        }
+
         thread.require(); // the emitter serves the thread that makes it
         return (Emitter<K, V>) named.computeIfAbsent(name, asked -> {
             OutputPlan<?, ?> output = outputs.named(asked);

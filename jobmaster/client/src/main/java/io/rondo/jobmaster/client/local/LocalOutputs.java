@@ -1,12 +1,12 @@
 package io.rondo.jobmaster.client.local;
 
+import io.rondo.api.Emitter;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.base.config.SettingKey;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.plan.JobPlan.OutputPlan;
 import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.graph.OutputPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,10 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /** The part files of one task, in memory. */
 final class LocalOutputs {
-    private final AttemptId id;
+    private final IntFunction<String> partNames;
     private final List<OutputPlan<?, ?>> plans;
     private final String compression;
     /** By the output's name. */
@@ -25,15 +26,17 @@ final class LocalOutputs {
 
     private record Part(String name, RecordWriter<Object, Object> writer, ByteArrayOutputStream bytes) {}
 
-    LocalOutputs(AttemptId id, List<OutputPlan<?, ?>> plans, Map<String, String> settings) {
-        this.id = id;
+    LocalOutputs(IntFunction<String> partNames, List<OutputPlan<?, ?>> plans, Map<String, String> settings) {
+        this.partNames = partNames;
         this.plans = plans;
         this.compression = settings.getOrDefault(SettingKey.OUTPUT_COMPRESSION.key(), "none");
-        plans.stream().filter(OutputPlan::main).forEach(this::part);
     }
 
-    void writeMain(Object key, Object value) {
-        plans.stream().filter(OutputPlan::main).forEach(plan -> write(plan, key, value));
+    /** Opens the task's file in a main output. */
+    Emitter<Object, Object> main(int index) {
+        OutputPlan<?, ?> output = plans.get(index);
+        part(output);
+        return (key, value) -> write(output, key, value);
     }
 
     /** Finds an output that is written by name. */
@@ -73,7 +76,7 @@ final class LocalOutputs {
             }
         };
         try {
-            return new Part(id.partFile(format.suffix()), format.open(file), bytes);
+            return new Part(partNames.apply(plans.indexOf(output)) + format.suffix(), format.open(file), bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

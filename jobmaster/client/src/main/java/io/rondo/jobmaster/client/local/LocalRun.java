@@ -1,40 +1,62 @@
 package io.rondo.jobmaster.client.local;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.Mapper;
-import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.submit.JobPlanner;
-import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
 import io.rondo.plan.InputSplit;
-import io.rondo.plan.JobPlan;
-import io.rondo.plan.JobPlan.InputPlan;
-import io.rondo.plan.JobPlan.ShufflePlan;
 import io.rondo.plan.Plans;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.local.BorrowedView;
+import io.rondo.plan.local.EncodedRecord;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.LocalEngine;
 import io.rondo.plan.local.LocalShuffle;
+import io.rondo.plan.local.SortedGroups;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.stage.Operation;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
+import io.rondo.plan.task.Pipeline;
+import io.rondo.plan.task.StrictEmitter;
+import io.rondo.plan.task.TaskHost;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Runs the tasks of one job in this thread, as simply as possible. As on a cluster, each task defines the plan anew, so
- * that none sees another's mapper or reducer.
+ * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task defines the
+ * plan anew, so that none sees another's mapper or reducer.
  */
 final class LocalRun {
     private final LocalEngine.Job job;
-    private final PlannedJob planned;
+    private final JobPlanner.PlannedJob planned;
     private final Storage files;
     private final KeptCounters counters = new KeptCounters();
     private final Map<String, Map<String, byte[]>> results = new TreeMap<>();
+    /** By the shuffles' ids. */
+    private final Map<Integer, LocalShuffle<Object, Object>> shuffles = new HashMap<>();
+    /** By the indexes of the planning stages. */
+    private final Map<Integer, byte[]> choices = new HashMap<>();
 
-    LocalRun(LocalEngine.Job job, PlannedJob planned, Storage files) {
+    private final BitSet skipped = new BitSet();
+
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Storage files) {
         this.job = job;
         this.planned = planned;
         this.files = files;
@@ -42,86 +64,131 @@ final class LocalRun {
 
     /** @throws Exception unchanged from the user's code */
     LocalEngine.Outcome run() throws Exception {
-        if (planned.plan().shuffle().isPresent()) {
-            mapAndReduce(planned.plan().shuffle().get());
-        } else {
-            map(null);
+        for (Stage stage : planned.graph().stages()) {
+            for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
+                JobPlan plan = Plans.define(job.program().get(), job.arguments());
+                JobPlanner.requireSame(planned.plan().fingerprint(), plan);
+                new LocalTask(StageGraph.of(plan, planned.graph().sizes()), stage.index(), task).run();
+            }
         }
         return new LocalEngine.Outcome(results, counters.values());
     }
 
-    @SuppressWarnings("unchecked")
-    private <K, V> void mapAndReduce(ShufflePlan<K, V> by) throws Exception {
-        LocalShuffle<K, V> shuffle = new LocalShuffle<>(by, planned.boundaries(), planned.reducers());
-        map((key, value) -> shuffle.add((K) key, (V) value));
-        for (int task = 0; task < planned.reducers(); task++) {
-            reduce(shuffle, task);
+    private LocalShuffle<Object, Object> records(Shuffle shuffle) {
+        return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving()));
+    }
+
+    private final class LocalTask implements TaskHost {
+        private final StageGraph graph;
+        private final Stage stage;
+        private final int task;
+        private final LocalOutputs outputs;
+        private final LocalContext context;
+        private final List<StrictEmitter<Object, Object>> emitters = new ArrayList<>();
+
+        LocalTask(StageGraph graph, int stageIndex, int task) {
+            this.graph = graph;
+            this.stage = graph.stages().get(stageIndex);
+            this.task = task;
+            this.outputs = new LocalOutputs(
+                    output -> graph.partName(stage, task, output), graph.plan().outputs(), planned.settings());
+            AttemptId id = new AttemptId("local", new StageNumbers(graph).of(stage), task, 0);
+            this.context = new LocalContext(id, job, planned.settings(), outputs, counters);
         }
-    }
 
-    private JobPlan define() {
-        JobPlan plan = Plans.define(job.program().get(), job.arguments());
-        JobPlanner.requireSame(planned.plan().fingerprint(), plan);
-        return plan;
-    }
-
-    /** @param reduces receives the mapped records; null in a map-only job */
-    private void map(Emitter<Object, Object> reduces) throws Exception {
-        for (int task = 0; task < planned.splits().size(); task++) {
-            JobPlan plan = define();
-            InputSplit split = planned.splits().get(task);
-            AttemptId id = new AttemptId("local", StageKind.MAP.stage(), task, 0);
-            LocalOutputs outputs = reduces == null ? new LocalOutputs(id, plan.outputs(), planned.settings()) : null;
-            LocalContext context = new LocalContext(id, job, planned.settings(), outputs, counters);
-            StrictEmitter<Object, Object> out = new StrictEmitter<>(reduces == null ? outputs::writeMain : reduces);
-            map(plan.inputs().get(split.input()), split, context, out);
-            context.check();
-            if (outputs != null) {
-                outputs.finish(results);
+        void run() throws Exception {
+            try (Pipeline pipeline = new Pipeline(graph, stage, task, this)) {
+                pipeline.setup();
+                if (graph.head(stage, task).operation() instanceof Operation.Receive receive) {
+                    receive(receive.shuffle(), pipeline);
+                } else {
+                    read(planned.splits().get(graph.split(stage, task)), pipeline);
+                }
+                pipeline.cleanup();
+                if (stage.kind() == Stage.Kind.PLAN) {
+                    byte[] choice = pipeline.choice(Choice.MAX_BYTES);
+                    choices.put(stage.index(), choice);
+                    graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
+                }
             }
+            emitters.forEach(StrictEmitter::check);
+            context.check();
+            outputs.finish(results);
         }
-    }
 
-    @SuppressWarnings("unchecked")
-    private <K, V> void map(
-            InputPlan<?, ?, ?, ?> untyped, InputSplit split, LocalContext context, StrictEmitter<Object, Object> out)
-            throws Exception {
-        InputPlan<K, V, Object, Object> input = (InputPlan<K, V, Object, Object>) untyped;
-        Mapper<K, V, Object, Object> mapper = input.mapper().get();
-        mapper.setup(context);
-        for (FileSlice slice : split.slices()) {
-            try (InputFile file = input.generated().isPresent() ? null : files.open(slice);
-                    RecordReader<K, V> reader = input.format().open(file, slice)) {
-                while (reader.next()) {
-                    context.at(slice.uri(), reader.offset());
-                    BorrowedView<K> key = BorrowedView.of(reader.key());
-                    BorrowedView<V> value = BorrowedView.of(reader.value());
-                    mapper.map(key.value(), value.value(), out);
-                    key.end();
-                    value.end();
+        private void read(InputSplit split, Pipeline pipeline) throws Exception {
+            InputPlan<?, ?> input = graph.plan().inputs().get(split.input());
+            for (FileSlice slice : split.slices()) {
+                try (InputFile file = input.generated().isPresent() ? null : files.open(slice);
+                        RecordReader<?, ?> reader = input.format().open(file, slice)) {
+                    while (reader.next()) {
+                        context.at(slice.uri(), reader.offset());
+                        BorrowedView<?> key = BorrowedView.of(reader.key());
+                        BorrowedView<?> value = BorrowedView.of(reader.value());
+                        pipeline.accept(key.value(), value.value());
+                        key.end();
+                        value.end();
+                    }
                 }
             }
         }
-        mapper.cleanup(out);
-        out.check();
-    }
 
-    @SuppressWarnings("unchecked")
-    private <K, V> void reduce(LocalShuffle<K, V> shuffle, int task) throws Exception {
-        JobPlan plan = define();
-        ShufflePlan<K, V> by = (ShufflePlan<K, V>) plan.shuffle().orElseThrow();
-        AttemptId id = new AttemptId("local", StageKind.REDUCE.stage(), task, 0);
-        LocalOutputs outputs = new LocalOutputs(id, plan.outputs(), planned.settings());
-        LocalContext context = new LocalContext(id, job, planned.settings(), outputs, counters);
-        Reducer<K, V, Object, Object> reducer = by.reducer().isPresent()
-                ? (Reducer<K, V, Object, Object>) by.reducer().get().get()
-                : (key, values, out) -> values.forEach(value -> out.emit(key, value));
-        StrictEmitter<Object, Object> out = new StrictEmitter<>(outputs::writeMain);
-        reducer.setup(context);
-        shuffle.reduce(task, reducer, out);
-        reducer.cleanup(out);
-        out.check();
-        context.check();
-        outputs.finish(results);
+        private void receive(Shuffle shuffle, Pipeline pipeline) throws Exception {
+            Groups<Object, Object> groups = new SortedGroups<>(
+                    shuffle.receiving(), records(shuffle).records(task).iterator());
+            while (groups.nextGroup()) {
+                pipeline.reduce(groups.key(), groups.values());
+            }
+        }
+
+        private Emitter<Object, Object> strict(Emitter<Object, Object> out) {
+            StrictEmitter<Object, Object> strict = new StrictEmitter<>(out);
+            emitters.add(strict);
+            return strict;
+        }
+
+        @Override
+        public TaskContext context() {
+            return context;
+        }
+
+        @Override
+        public Emitter<Object, Object> send(Shuffle shuffle) {
+            ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
+            LocalShuffle<Object, Object> records = records(shuffle);
+            return strict((key, value) -> records.add(shape, key, value));
+        }
+
+        @Override
+        public Emitter<Object, Object> write(int output) {
+            return strict(outputs.main(output));
+        }
+
+        @Override
+        public Groups<ByteView, ByteView> partition(Shuffle shuffle) {
+            return new SortedGroups<>(
+                    shuffle.encoded(), records(shuffle).records(task).iterator());
+        }
+
+        @Override
+        public BroadcastTable table(Shuffle shuffle) {
+            BroadcastTable table = new BroadcastTable();
+            for (int part = 0; part < shuffle.partitions(); part++) {
+                for (EncodedRecord record : records(shuffle).records(part)) {
+                    table.add(record.key(), record.key().length, record.value(), 0, record.value().length);
+                }
+            }
+            return table;
+        }
+
+        @Override
+        public byte[] choice(Stage planning) {
+            return choices.get(planning.index());
+        }
+
+        @Override
+        public Path scratch() {
+            return Path.of(System.getProperty("java.io.tmpdir"));
+        }
     }
 }

@@ -36,15 +36,6 @@ public record AttemptId(String job, @Unsigned int stage, int task, int attempt) 
         return String.format(Locale.ROOT, "%s-%05d-%d", StageKind.nameOf(stage), task, attempt);
     }
 
-    /**
-     * The name of the file that it writes to an output: {@code part-m-00003}.
-     *
-     * @param suffix of the output's format, or empty
-     */
-    public String partFile(String suffix) {
-        return String.format(Locale.ROOT, "part-%s-%05d%s", kind() == StageKind.MAP ? "m" : "r", task, suffix);
-    }
-
     @Override
     public String toString() {
         return job + "/" + name();

@@ -1,10 +1,12 @@
 package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.stage.JobSizes;
 import java.util.List;
 
 /**
- * The large part of a submission: one split for each map task, and the upper bounds of the key ranges for a total
- * order.
+ * The large part of a submission.
+ *
+ * @param splits one for each map task, in the order of the stages
  */
-public record JobFile(List<InputSplit> splits, List<byte[]> boundaries) {}
+public record JobFile(List<InputSplit> splits, JobSizes sizes) {}

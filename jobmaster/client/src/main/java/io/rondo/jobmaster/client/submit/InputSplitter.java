@@ -7,12 +7,12 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.plan.InputSplit;
-import io.rondo.plan.JobPlan;
-import io.rondo.plan.JobPlan.InputPlan;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RangeSource;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class InputSplitter {
     public List<InputSplit> split(JobPlan plan, Function<String, String> resolve) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
-            InputPlan<?, ?, ?, ?> description = plan.inputs().get(input);
+            InputPlan<?, ?> description = plan.inputs().get(input);
             if (description.generated().isPresent()) {
                 splits.addAll(generated(input, description.generated().get()));
             } else {
@@ -86,7 +86,7 @@ public final class InputSplitter {
         return range.records() / range.tasks() * task + Math.min(task, range.records() % range.tasks());
     }
 
-    private List<InputSplit> fromFiles(int input, InputPlan<?, ?, ?, ?> description, Function<String, String> resolve) {
+    private List<InputSplit> fromFiles(int input, InputPlan<?, ?> description, Function<String, String> resolve) {
         Packer packer = new Packer(input);
         InputFiles files = new InputFiles(storages, resolve);
         for (String path : description.paths()) {

@@ -3,14 +3,20 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.plan.InputSplit;
-import io.rondo.plan.JobPlan;
 import io.rondo.plan.Plans;
+import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,19 +48,21 @@ public final class JobPlanner {
     /**
      * A job that can run.
      *
-     * @param splits one for each map task
-     * @param boundaries the key ranges of a total order; empty if there is none
-     * @param reducers 0 if the job only maps
+     * @param splits one for each map task, in the order of the stages
      * @param outputs in the order of the plan's
      * @param settings those that tasks see
      */
     public record PlannedJob(
-            JobPlan plan,
-            List<InputSplit> splits,
-            List<byte[]> boundaries,
-            int reducers,
-            List<OutputTarget> outputs,
-            Map<String, String> settings) {}
+            StageGraph graph, List<InputSplit> splits, List<OutputTarget> outputs, Map<String, String> settings) {
+        public JobPlan plan() {
+            return graph.plan();
+        }
+
+        /** The tasks of all stages that do not read an input. */
+        public long reducers() {
+            return graph.stages().stream().mapToLong(Stage::tasks).sum() - splits.size();
+        }
+    }
 
     /**
      * Plans a job. Throws USER errors that say what to correct.
@@ -75,30 +83,51 @@ public final class JobPlanner {
                         .flatMap(path -> GlobPattern.alternatives(path).stream())
                         .map(paths::uri)
                         .toList());
-        int reducers = reducers(plan, splits, request.reducers());
         checkFiles(request.files());
-        boolean totalOrder = plan.shuffle().isPresent() && plan.shuffle().get().totalOrder();
-        List<byte[]> boundaries = totalOrder
-                ? new KeySampler(storages)
-                        .boundaries(plan, splits, reducers, new SamplingContext(request.settings(), request.files()))
-                : List.of();
-        if (totalOrder && boundaries.isEmpty()) {
-            reducers = 1; // without key ranges only a single reducer gives a total order
-        }
-        return new PlannedJob(plan, splits, boundaries, reducers, outputs, settings(plan, request.settings()));
+        List<List<InputSplit>> byInput = new ArrayList<>();
+        plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
+        splits.forEach(split -> byInput.get(split.input()).add(split));
+        StageGraph graph = cut(plan, byInput, request);
+        PlannedJob job = new PlannedJob(graph, inOrder(graph, byInput), outputs, settings(plan, request.settings()));
+        checkSize(job);
+        return job;
     }
 
-    private static int reducers(JobPlan plan, List<InputSplit> splits, ReducerCount count) {
-        int reducers = plan.shuffle()
-                .map(shuffle -> shuffle.reducers() > 0 ? shuffle.reducers() : count.of(splits))
-                .orElse(0);
+    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobPreparation.Request request) {
+        SettingKey key = SettingKey.BROADCAST_LIMIT;
+        long limit = Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue())))
+                .bytes(key);
+        KeySampler sampler = new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files()));
+        try {
+            return StageGraph.of(
+                    plan, sampler.withRanges(plan, SizeEstimates.of(plan, splits, request.reducers(), limit)));
+        } catch (NoCodecException e) {
+            throw new IllegalPlan(e.getMessage(), e);
+        }
+    }
+
+    /** The splits of all inputs in the order of the map tasks. */
+    static List<InputSplit> inOrder(StageGraph graph, List<List<InputSplit>> splits) {
+        return graph.inputs().stream()
+                .flatMap(input -> splits.get(input).stream())
+                .toList();
+    }
+
+    private static void checkSize(PlannedJob job) {
+        int stages = job.graph().stages().size();
+        if (stages > StageSpec.MAX_STAGES) {
+            throw RondoException.user(
+                    "too-many-stages",
+                    "A job has at most " + StageSpec.MAX_STAGES + " stages, not " + stages
+                            + ". Write a loop as a Workflow, with a job for each round.");
+        }
+        long reducers = job.reducers();
         if (reducers > JobSubmission.MAX_TASKS) {
             throw RondoException.user(
                     "too-many-tasks",
                     "A job has at most " + JobSubmission.MAX_TASKS + " reducers, not " + reducers
                             + ": see .reducers(n) in the program, or rondo.reducers.");
         }
-        return reducers;
     }
 
     /** The program's own settings take precedence over those of the submitter. */
@@ -188,7 +217,7 @@ public final class JobPlanner {
         OutputLocations.requireSeparate(
                 plan.outputs().stream().map(output -> paths.uri(output.path())).toList());
         List<OutputTarget> targets = new ArrayList<>();
-        for (JobPlan.OutputPlan<?, ?> output : plan.outputs()) {
+        for (OutputPlan<?, ?> output : plan.outputs()) {
             String uri = paths.uri(output.path());
             try {
                 if (!overwrite && storages.apply(uri).stat(uri).isPresent()) {

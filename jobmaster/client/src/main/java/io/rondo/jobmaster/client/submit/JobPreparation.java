@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
@@ -109,7 +110,10 @@ public final class JobPreparation {
         request.files().forEach(file -> code.add(artifacts.bring("file", file)));
         String submission = UUID.randomUUID().toString();
         String jobFile = JobSubmission.fileOf(submission);
-        write(jobFile, Wire.of(JobFile.class).encode(new JobFile(job.splits(), job.boundaries())));
+        write(
+                jobFile,
+                Wire.of(JobFile.class)
+                        .encode(new JobFile(job.splits(), job.graph().sizes())));
         return new JobSubmission(
                 submission,
                 job.plan().name(),
@@ -118,9 +122,10 @@ public final class JobPreparation {
                 job.plan().fingerprint(),
                 jobFile,
                 job.splits().size(),
-                job.reducers(),
+                Math.toIntExact(job.reducers()),
                 job.outputs(),
-                job.settings());
+                job.settings(),
+                new StageNumbers(job.graph()).specs());
     }
 
     private void requireWritable(OutputTarget output) {

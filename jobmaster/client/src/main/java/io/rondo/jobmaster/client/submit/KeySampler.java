@@ -1,129 +1,128 @@
 package io.rondo.jobmaster.client.submit;
 
-import io.rondo.api.Emitter;
-import io.rondo.api.Mapper;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
-import io.rondo.plan.JobPlan;
-import io.rondo.plan.JobPlan.InputPlan;
-import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.shuffle.KeyRanges;
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
+import io.rondo.plan.task.Pipeline;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * Chooses the key ranges of a total order. It runs the mapper on records from evenly spaced splits, as Hadoop's
- * InputSampler does for TeraSort, and cuts the sorted keys into equal parts.
+ * Chooses the key ranges of a total order that no shuffle precedes. It runs the steps before it on records from evenly spaced
+ * splits, as Hadoop's InputSampler does for TeraSort. That saves the job a planning task and a pass over its records.
  */
-public final class KeySampler {
+final class KeySampler {
     private static final int MAX_SPLITS = 16;
     private static final int RECORDS = 40_000;
 
     private final Function<String, Storage> storages;
+    private final List<List<InputSplit>> splits;
+    private final SamplingContext context;
 
-    public KeySampler(Function<String, Storage> storages) {
+    /** @param splits of each input */
+    KeySampler(Function<String, Storage> storages, List<List<InputSplit>> splits, SamplingContext context) {
         this.storages = storages;
+        this.splits = splits;
+        this.context = context;
     }
 
-    /**
-     * Upper bounds of all parts but the last, ascending and distinct. There are fewer when the sample has fewer distinct
-     * keys, and none when the mapper emits nothing for the sample.
-     */
-    List<byte[]> boundaries(JobPlan plan, List<InputSplit> splits, int parts, SamplingContext context) {
-        if (parts <= 1 || splits.isEmpty()) {
-            return List.of();
-        }
-        Codec<?> codec = plan.shuffle().orElseThrow().keys();
-        List<byte[]> keys = new ArrayList<>();
-        int chosen = Math.min(MAX_SPLITS, splits.size());
-        for (int i = 0; i < chosen; i++) {
-            InputSplit split = splits.get((int) ((long) i * splits.size() / chosen));
-            sample(plan.inputs().get(split.input()), split, RECORDS / chosen, codec, keys, context);
-        }
-        keys.sort(Arrays::compareUnsigned);
-        return cut(keys, parts);
-    }
-
-    static List<byte[]> cut(List<byte[]> sorted, int parts) {
-        List<byte[]> bounds = new ArrayList<>();
-        for (int part = 1; part < parts && !sorted.isEmpty(); part++) {
-            byte[] bound = sorted.get((int) ((long) part * sorted.size() / parts));
-            boolean distinct = bounds.isEmpty() || Arrays.compareUnsigned(bounds.get(bounds.size() - 1), bound) < 0;
-            if (distinct) {
-                bounds.add(bound);
-            }
-        }
-        return bounds;
-    }
-
-    @SuppressWarnings("unchecked")
-    private <K, V> void sample(
-            InputPlan<?, ?, ?, ?> input,
-            InputSplit split,
-            int records,
-            Codec<?> codec,
-            List<byte[]> keys,
-            SamplingContext context) {
-        InputPlan<K, V, Object, Object> typed = (InputPlan<K, V, Object, Object>) input;
-        Codec<Object> keyCodec = (Codec<Object>) codec;
-        Emitter<Object, Object> collect = (key, value) -> {
-            ByteOutput out = new ByteOutput(64);
-            keyCodec.write(key, out);
-            keys.add(Arrays.copyOf(out.bytes, out.position));
-        };
-        try {
-            Mapper<K, V, Object, Object> mapper = typed.mapper().get();
-            if (split.slices().isEmpty()) {
-                return;
-            }
-            mapper.setup(context);
-            int left = records;
-            for (FileSlice slice : split.slices()) {
-                if (left > 0) {
-                    left = sampleSlice(typed, mapper, slice, left, collect, context);
+    /** Adds the key ranges that can be found here. A step whose sample is empty is left to a planning task. */
+    JobSizes withRanges(JobPlan plan, JobSizes sizes) {
+        JobSizes found = sizes;
+        for (int step : plan.needed().stream().toArray()) {
+            if (plan.steps().get(step).action() instanceof Action.Gather gather
+                    && gather.format().totalOrder()) {
+                int partitions = sizes.partitions(step, gather.format());
+                if (partitions > 1 && followsInputs(plan, step)) {
+                    // With any ranges at all, the map stages send their records straight to this shuffle.
+                    StageGraph graph = StageGraph.of(plan, sizes.with(step, List.of(new byte[0])));
+                    found = found.with(step, KeyRanges.boundaries(sample(graph, plan.leadingTo(step)), partitions));
                 }
             }
-            mapper.cleanup(collect); // a mapper that adds up in memory emits only here
-        } catch (RondoException e) {
-            throw e;
-        } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-            throw new RondoException(
-                    ErrorKind.USER,
-                    "sampling-failed",
-                    "The mapper failed on a sample of the input, which is read to choose the key ranges: " + e
-                            + ". Input: " + context.input()
-                            + MissingClass.advice(e)
-                                    .map(advice -> ". " + advice)
-                                    .orElse(""),
-                    e);
         }
+        return found;
     }
 
-    private <K, V> int sampleSlice(
-            InputPlan<K, V, Object, Object> input,
-            Mapper<K, V, Object, Object> mapper,
-            FileSlice slice,
-            int most,
-            Emitter<Object, Object> collect,
-            SamplingContext context)
-            throws Exception {
+    private static boolean followsInputs(JobPlan plan, int step) {
+        return plan.leadingTo(step).stream()
+                .filter(id -> id != step)
+                .mapToObj(id -> plan.steps().get(id).action())
+                .allMatch(action -> action instanceof Action.Read
+                        || action instanceof Action.Each
+                        || action instanceof Action.Union);
+    }
+
+    private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps) {
+        record MapTask(Stage stage, int index) {}
+        List<MapTask> tasks = new ArrayList<>();
+        for (Stage stage : graph.stages()) {
+            for (int task = 0; stage.kind() == Stage.Kind.MAP && task < stage.tasks(); task++) {
+                if (steps.get(graph.head(stage, task).step().id())) {
+                    tasks.add(new MapTask(stage, task));
+                }
+            }
+        }
+        List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
+        SamplingHost host = new SamplingHost(context, new ArrayList<>());
+        int chosen = Math.min(MAX_SPLITS, tasks.size());
+        for (int i = 0; i < chosen; i++) {
+            MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
+            InputSplit split = ordered.get(graph.split(task.stage, task.index));
+            try (Pipeline pipeline = new Pipeline(graph, task.stage, task.index, host, steps::get)) {
+                pipeline.setup();
+                int left = RECORDS / chosen;
+                for (int slice = 0; slice < split.slices().size() && left > 0; slice++) {
+                    left = read(
+                            graph.plan().inputs().get(split.input()),
+                            split.slices().get(slice),
+                            left,
+                            pipeline);
+                }
+                pipeline.cleanup(); // a mapper that adds up in memory emits only here
+            } catch (RondoException e) {
+                throw e;
+            } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+                throw failed(e);
+            }
+        }
+        return host.samples();
+    }
+
+    private RondoException failed(Throwable e) {
+        return new RondoException(
+                ErrorKind.USER,
+                "sampling-failed",
+                "The mapper failed on a sample of the input, which is read to choose the key ranges: " + e + ". Input: "
+                        + context.input()
+                        + MissingClass.advice(e).map(advice -> ". " + advice).orElse(""),
+                e);
+    }
+
+    /** Returns how many of the wanted records are still missing. */
+    private int read(InputPlan<?, ?> input, FileSlice slice, int most, Pipeline pipeline) throws Exception {
         int left = most;
         try (InputFile file = input.generated().isPresent()
                         ? null
                         : storages.apply(slice.uri()).open(slice);
-                RecordReader<K, V> reader = input.format().open(file, slice)) {
+                RecordReader<?, ?> reader = input.format().open(file, slice)) {
             while (left > 0 && reader.next()) {
                 context.setPosition(slice.uri(), reader.offset());
-                mapper.map(reader.key(), reader.value(), collect);
+                pipeline.accept(reader.key(), reader.value());
                 left--;
             }
         } catch (UnreadableInput e) {

@@ -38,10 +38,12 @@ public record ReducerCount(int given, int slots) {
     }
 
     /** The number for an input. It is always the same for the same input and settings. */
-    int of(List<InputSplit> input) {
-        if (given > 0) {
-            return given;
-        }
+    int orFor(long bytes) {
+        return given > 0 ? given : forBytes(bytes);
+    }
+
+    /** The size of an input. */
+    static long bytes(List<InputSplit> input) {
         long bytes = 0;
         for (InputSplit split : input) {
             for (FileSlice slice : split.slices()) {
@@ -50,7 +52,7 @@ public record ReducerCount(int given, int slots) {
                         : slice.length();
             }
         }
-        return forBytes(bytes);
+        return bytes;
     }
 
     /** One for little input; one for each slot if each has enough input; for much input a multiple of the slots. */

@@ -3,12 +3,11 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.plan.JobPlan.OutputPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The context of a mapper that runs on a sample: its counters are discarded, and it has no outputs. */
+/** The context of a mapper that runs on a sample: its counters and named outputs are discarded. */
 final class SamplingContext implements TaskContext {
     private final Map<String, String> settings;
     private final List<Path> files;
@@ -75,7 +74,7 @@ final class SamplingContext implements TaskContext {
 
     @Override
     public <K, V> Emitter<K, V> output(String name) {
-        throw OutputPlan.unreachable(name); // only mappers that feed a shuffle are sampled
+        return (key, value) -> {};
     }
 
     @Override

@@ -17,13 +17,15 @@ class ReducerCountTest {
 
     @Test
     void aSmallInputHasOneReducer() {
-        assertEquals(1, TWO_SLOTS.of(List.of()));
-        assertEquals(1, TWO_SLOTS.of(List.of(split("file:/in", 1 << 20))));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of())));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/in", 1 << 20)))));
     }
 
     @Test
     void aLargerInputHasOneReducerForEachSlot() {
-        assertEquals(2, TWO_SLOTS.of(List.of(split("file:/a", 20 << 20), split("file:/b", 20 << 20))));
+        assertEquals(
+                2,
+                TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/a", 20 << 20), split("file:/b", 20 << 20)))));
         assertEquals(2, TWO_SLOTS.forBytes(1_216_376_411L));
         assertEquals(
                 4, new ReducerCount(0, 16).forBytes(120L << 20), "fewer than slots, since more are not worthwhile");
@@ -39,8 +41,8 @@ class ReducerCountTest {
 
     @Test
     void generatedRecordsCountAHundredBytes() {
-        assertEquals(2, TWO_SLOTS.of(List.of(split(InputSplitter.GENERATED, 1_000_000))));
-        assertEquals(1, TWO_SLOTS.of(List.of(split(InputSplitter.GENERATED, 1_000))));
+        assertEquals(2, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split(InputSplitter.GENERATED, 1_000_000)))));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split(InputSplitter.GENERATED, 1_000)))));
     }
 
     @Test
@@ -55,6 +57,6 @@ class ReducerCountTest {
 
     @Test
     void aNumberFromTheSubmitterIsUsed() {
-        assertEquals(7, ReducerCount.of(7).of(List.of(split("file:/in", 10_000_000_000L))));
+        assertEquals(7, ReducerCount.of(7).orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L)))));
     }
 }

@@ -1,0 +1,86 @@
+package io.rondo.plan;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Mapper;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.ShuffleFormat;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.graph.StepTypes;
+import java.util.List;
+import java.util.Optional;
+
+/** The records that a step leaves, and what is known of their keys. Its methods add steps to the plan. */
+record Flow(PlanRecorder plan, Step step, Keys keys) {
+    /** The types between the steps that one method of the API makes. */
+    static final StepTypes INTERNAL =
+            StepTypes.unknown("A lookup is asked by a fold, a partitioner or an aggregate of the"
+                    + " records that it is made of. Ask it in a map before that step.");
+
+    /** What an earlier shuffle has done for a later one. */
+    enum Keys {
+        SCATTERED,
+        /** All records of a key follow each other in one task. */
+        ADJACENT,
+        /** Besides, each key has one record. */
+        UNIQUE
+    }
+
+    StepTypes types() {
+        return step.types();
+    }
+
+    DataType keyType() {
+        return types().keys().get();
+    }
+
+    DataType valueType() {
+        return types().values().get();
+    }
+
+    Flow with(Keys known) {
+        return new Flow(plan, step, known);
+    }
+
+    /** @param functions the user's objects that the action calls; they may have captured lookups */
+    Flow then(String verb, Action action, StepTypes types, Object... functions) {
+        return new Flow(plan, plan.add(verb, List.of(step.id()), action, types, functions), Keys.SCATTERED);
+    }
+
+    /** Adds a mapper that emits each key at most once. */
+    Flow mapValues(String verb, StepTypes types, Object function, Mapper<Object, Object, Object, Object> mapper) {
+        return then(verb, new Action.Each(() -> mapper, Code.KEEPS_KEYS), types, function)
+                .with(keys);
+    }
+
+    /** Adds a mapper that emits other keys. */
+    Flow mapKeys(String verb, StepTypes types, Object function, Mapper<Object, Object, Object, Object> mapper) {
+        return then(verb, new Action.Each(() -> mapper, Code.CHANGES_KEYS), types, function);
+    }
+
+    /** Adds a shuffle without a reducer. */
+    Flow gather(String verb, ShuffleFormat format, StepTypes types, Object... functions) {
+        return then(verb, new Action.Gather(format, Optional.empty(), Code.KEEPS_KEYS), types, functions);
+    }
+
+    /** The same records, of which a key may have several. */
+    Flow repeatingKeys() {
+        return keys == Keys.UNIQUE ? with(Keys.ADJACENT) : this;
+    }
+
+    /** The format in which a join or a lookup takes these records. */
+    ShuffleFormat hashed(String verb) {
+        refusePositions(verb);
+        return ShuffleFormat.hashed(Codecs.key(keyType()), Codecs.value(valueType()));
+    }
+
+    void refusePositions(String verb) {
+        if (types().positions()) {
+            throw new IllegalPlan(
+                    verb + " brings equal keys together, and these keys only say where each record stood in"
+                            + " its input. Choose a key first, with keyBy or groupBy.");
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package io.rondo.plan;
+
+import java.util.function.IntFunction;
+
+/**
+ * The shuffle that a dataset comes straight from. Choices that follow, as in {@code fold(…).sorted().reducers(3)}, record
+ * this shuffle again with all choices. The earlier one is left out if nothing else takes its records.
+ */
+sealed interface LastShuffle {
+    /** A shuffle by the records' own keys. */
+    record ByKey(Flow input, Grouping grouping) implements LastShuffle {}
+
+    /** A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen. */
+    record ByOtherKey(IntFunction<Flow> withPartitions) implements LastShuffle {}
+}

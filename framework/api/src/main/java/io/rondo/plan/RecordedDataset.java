@@ -1,0 +1,293 @@
+package io.rondo.plan;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.Grouped;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Lookup;
+import io.rondo.api.Mapper;
+import io.rondo.api.Partitioner;
+import io.rondo.api.Reducer;
+import io.rondo.api.io.Sink;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.ResultTypes;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.JoinType;
+import io.rondo.plan.graph.StepTypes;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** A dataset that adds the program's steps to its plan. Immutable. */
+@SuppressWarnings("unchecked") // the plan holds records as objects; the API's signatures have checked their types
+final class RecordedDataset<K, V> implements Dataset<K, V> {
+    private final Flow flow;
+    private final LastShuffle last;
+
+    /** @param last the shuffle that these records come straight from; null if there is none */
+    RecordedDataset(Flow flow, LastShuffle last) {
+        this.flow = flow;
+        this.last = last;
+        flow.plan().looseEnds().add(this, flow.step().verb());
+    }
+
+    RecordedDataset(Flow flow) {
+        this(flow, null);
+    }
+
+    /** Marks this dataset as used. */
+    Flow use() {
+        flow.plan().looseEnds().remove(this);
+        return flow;
+    }
+
+    private Flow use(String verb, Object argument) {
+        Refusals.requireArgument(argument, verb);
+        return use();
+    }
+
+    private Flow other(String verb, Dataset<?, ?> dataset) {
+        if (dataset instanceof RecordedDataset<?, ?> recorded && recorded.flow.plan() == flow.plan()) {
+            return recorded.use();
+        }
+        throw new IllegalPlan(verb + " needs two datasets of one plan. Read both with the plan that define is given.");
+    }
+
+    private StepTypes resultsOf(String verb, Serializable function) {
+        return flow.types().withValues(() -> ResultTypes.of(function, verb));
+    }
+
+    @Override
+    public <R> Dataset<K, R> map(Function1<? super V, R> function) {
+        return new RecordedDataset<>(use("map", function)
+                .mapValues(
+                        "map",
+                        resultsOf("map", function),
+                        function,
+                        (key, value, out) -> out.emit(key, function.apply((V) value))));
+    }
+
+    @Override
+    public <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function) {
+        String verb = "mapWithKey";
+        return new RecordedDataset<>(use(verb, function)
+                .mapValues(
+                        verb,
+                        resultsOf(verb, function),
+                        function,
+                        (key, value, out) -> out.emit(key, function.apply((K) key, (V) value))));
+    }
+
+    @Override
+    public <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function) {
+        StepTypes types = flow.types()
+                .withValues(() ->
+                        DataType.of(ResultTypes.of(function, "flatMap").type().getComponentType()));
+        Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, (key, value, out) -> {
+            for (Object element :
+                    Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an array")) {
+                out.emit(key, element);
+            }
+        });
+        return new RecordedDataset<>(mapped.repeatingKeys());
+    }
+
+    @Override
+    public Dataset<K, V> filter(Function1<? super V, Boolean> test) {
+        return new RecordedDataset<>(use("filter", test).mapValues("filter", flow.types(), test, (key, value, out) -> {
+            if (test.apply((V) value)) {
+                out.emit(key, value);
+            }
+        }));
+    }
+
+    @Override
+    public <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key) {
+        return new RecordedDataset<>(keyed("keyBy", key));
+    }
+
+    private Flow keyed(String verb, Function1<? super V, ?> function) {
+        StepTypes types =
+                new StepTypes(() -> ResultTypes.of(function, verb), flow.types().values(), false);
+        return use(verb, function).mapKeys(verb, types, function, (before, value, out) -> {
+            Object key = function.apply((V) value);
+            if (key == null) {
+                throw new IllegalArgumentException("The function of " + verb + " returned null, which cannot be a key."
+                        + " Filter such records out, or use a record as the key. The value: " + value);
+            }
+            out.emit(key, value);
+        });
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> map(Class<? extends Mapper<? super K, ? super V, K2, V2>> type) {
+        DataType[] types = Generics.arguments(type, Mapper.class);
+        Instances<?> mappers = Instances.of(type);
+        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mappers.make(), Code.USER);
+        return new RecordedDataset<>(use().then("map", each, StepTypes.of(types[2], types[3])));
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> map(
+            Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType) {
+        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER);
+        StepTypes types = StepTypes.of(DataType.of(keyType), DataType.of(valueType));
+        return new RecordedDataset<>(use("map", mapper).then("map", each, types, mapper));
+    }
+
+    @Override
+    public Dataset<K, V> union(Dataset<K, V> other) {
+        Flow that = other("union", other);
+        StepTypes types = new StepTypes(
+                common("union", "keys", flow.types().keys(), that.types().keys()),
+                common("union", "values", flow.types().values(), that.types().values()),
+                flow.types().positions() || that.types().positions());
+        return new RecordedDataset<>(both("union", that, new Action.Union(), types, null));
+    }
+
+    private static Supplier<DataType> common(
+            String verb, String what, Supplier<DataType> one, Supplier<DataType> other) {
+        Optional<DataType> first = StepTypes.known(one);
+        Optional<DataType> second = StepTypes.known(other);
+        if (first.isPresent() && second.isPresent() && !first.equals(second)) {
+            throw new IllegalPlan(verb + " needs " + what + " of one type, not " + first.get() + " and " + second.get()
+                    + ". Map them to the same type first.");
+        }
+        return first.isPresent() ? one : other;
+    }
+
+    private Flow both(String verb, Flow that, Action action, StepTypes types, Object function) {
+        List<Integer> inputs = List.of(use().step().id(), that.step().id());
+        return new Flow(flow.plan(), flow.plan().add(verb, inputs, action, types, function), Flow.Keys.SCATTERED);
+    }
+
+    @Override
+    public Dataset<Void, V> distinct() {
+        return resizable(partitions -> WholeDatasetSteps.distinct(use(), partitions));
+    }
+
+    @Override
+    public Dataset<K, V> sorted() {
+        return byKey().sorted();
+    }
+
+    @Override
+    public <O> Dataset<K, V> sortedBy(Function1<? super V, O> order) {
+        return resizable(partitions ->
+                WholeDatasetSteps.sortedBy(use("sortedBy", order), (Function1<Object, Object>) order, partitions));
+    }
+
+    @Override
+    public <O> Dataset<K, V> top(int count, Function1<? super V, O> order) {
+        Flow top = WholeDatasetSteps.top(use("top", order), count, (Function1<Object, Object>) order);
+        return resizable(partitions -> top);
+    }
+
+    private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {
+        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(joined("join", JoinType.INNER, other, result));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> leftJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(joined("leftJoin", JoinType.LEFT, other, result));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(
+                joined("fullJoin", JoinType.FULL, other, result).with(Flow.Keys.ADJACENT));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> cogroup(Dataset<K, W> other, Function2<Iterable<V>, Iterable<W>, R> result) {
+        return new RecordedDataset<>(
+                joined("cogroup", JoinType.COGROUP, other, result).with(Flow.Keys.UNIQUE));
+    }
+
+    private Flow joined(String verb, JoinType type, Dataset<?, ?> other, Function2<?, ?, ?> result) {
+        Refusals.requireArgument(result, verb);
+        Flow that = other(verb, other);
+        common(verb, "keys", flow.types().keys(), that.types().keys());
+        Action join = new Action.Join(
+                type, flow.hashed(verb), that.hashed(verb), flow.valueType(), that.valueType(), (Function2<
+                                Object, Object, Object>)
+                        result);
+        return both(verb, that, join, resultsOf(verb, result), result);
+    }
+
+    @Override
+    public Lookup<K, V> lookup() {
+        return flow.plan()
+                .lookup(use().then("lookup", new Action.Broadcast(flow.hashed("lookup")), flow.types())
+                        .step());
+    }
+
+    @Override
+    public <G> Grouped<G, V> groupBy(Function1<? super V, G> key) {
+        return new RecordedGroups<>("groupBy", new GroupSteps(keyed("groupBy", key), null, Grouping.NONE));
+    }
+
+    @Override
+    public Grouped<K, V> byKey() {
+        return new RecordedGroups<>("byKey", new GroupSteps(use(), last, Grouping.NONE));
+    }
+
+    @Override
+    public Grouped<K, V> groupBy(String... components) {
+        return byKey().groupBy(components);
+    }
+
+    @Override
+    public Dataset<K, V> fold(Combiner<V> fold) {
+        return byKey().fold(fold);
+    }
+
+    @Override
+    public Grouped<K, V> combine(Combiner<V> combiner) {
+        return byKey().combine(combiner);
+    }
+
+    @Override
+    public Grouped<K, V> partitionBy(Partitioner<K> partitioner) {
+        return byKey().partitionBy(partitioner);
+    }
+
+    @Override
+    public Grouped<K, V> reducers(int count) {
+        return byKey().reducers(count);
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
+        return byKey().reduce(type);
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer) {
+        return byKey().reduce(reducer);
+    }
+
+    @Override
+    public Dataset<K, V> write(Sink<? super K, ? super V> sink) {
+        flow.plan().write(use("write", sink), sink, Optional.empty());
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> write(Sink<? super K, ? super V> sink, Function1<? super V, String> directory) {
+        Refusals.requireArgument(directory, "write");
+        flow.plan().write(use("write", sink), sink, Optional.of((Function1<Object, String>) directory));
+        return this;
+    }
+}

@@ -1,0 +1,45 @@
+package io.rondo.plan;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Partitioner;
+import io.rondo.api.codec.Descending;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.Orders;
+import io.rondo.plan.codec.ResultTypes;
+import java.util.List;
+
+/** Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank. */
+record SecondarySort(Function1<Object, Object> rank, boolean descending) {
+    private sealed interface CompositeKey {
+        Object key();
+    }
+
+    private record AscendingKey<K, R>(K key, R rank) implements CompositeKey {}
+
+    private record DescendingKey<K, R>(K key, @Descending R rank) implements CompositeKey {}
+
+    Codec<Object> keys(DataType keyType) {
+        DataType rankType = ResultTypes.of(rank, "sortedBy");
+        Orders.codec(rankType, "sortedBy");
+        DataType composite =
+                new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
+        return Codecs.grouped(Codecs.key(composite), List.of("key"));
+    }
+
+    /** Emits a record under its composite key. */
+    void compose(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+        Object found = rank.apply(value);
+        out.emit(descending ? new DescendingKey<>(key, found) : new AscendingKey<>(key, found), value);
+    }
+
+    static Object ownKey(Object composite) {
+        return ((CompositeKey) composite).key();
+    }
+
+    static Partitioner<Object> ofOwnKeys(Partitioner<Object> partitioner) {
+        return (key, partitions) -> partitioner.partition(ownKey(key), partitions);
+    }
+}

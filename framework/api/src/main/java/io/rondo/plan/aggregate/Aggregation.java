@@ -1,0 +1,54 @@
+package io.rondo.plan.aggregate;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Function1;
+import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.Copies;
+import io.rondo.plan.codec.DataType;
+import java.util.Iterator;
+
+/**
+ * Turns the values of a group into results, by way of partial results. For one thread.
+ *
+ * @param start makes the partial result of one value, and keeps nothing that user code could change
+ * @param merge may change and return one of its arguments
+ * @param partials encodes partial results
+ * @param finish emits the results of a group's partial result under the group's key
+ */
+public record Aggregation(
+        Function1<Object, Object> start,
+        Combiner<Object> merge,
+        Codec<Object> partials,
+        Mapper<Object, Object, Object, Object> finish) {
+    /** Finishes an aggregation whose partial result is its result. */
+    public static final Mapper<Object, Object, Object, Object> AS_IT_IS = (key, partial, out) -> out.emit(key, partial);
+
+    /** Counts values. */
+    public static Aggregation count() {
+        return new Aggregation(
+                value -> 1L,
+                (left, right) -> (Long) left + (Long) right,
+                Codecs.value(DataType.of(Long.class)),
+                AS_IT_IS);
+    }
+
+    /** Folds values with the user's function. */
+    public static Aggregation fold(Combiner<Object> fold, DataType values) {
+        return new Aggregation(Copies.of(values)::apply, fold, Codecs.value(values), AS_IT_IS);
+    }
+
+    /** Aggregates whole groups after a shuffle, in the order of their values. */
+    public Reducer<Object, Object, Object, Object> reducer() {
+        return (key, values, out) -> {
+            Iterator<Object> all = values.iterator();
+            Object partial = start.apply(all.next());
+            while (all.hasNext()) {
+                partial = merge.combine(partial, start.apply(all.next()));
+            }
+            finish.map(key, partial, out);
+        };
+    }
+}

@@ -1,0 +1,60 @@
+package io.rondo.plan.graph;
+
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
+import io.rondo.plan.codec.DataType;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What a step does. */
+public sealed interface Action {
+    /** Who wrote a mapper or reducer, and what it does to keys. */
+    enum Code {
+        /** The engine's, around a function of the user; it emits the keys that it gets, in their order. */
+        KEEPS_KEYS,
+        /** The engine's, which emits other keys. */
+        CHANGES_KEYS,
+        /** The user's, which may emit anything, catch exceptions, and write to named outputs. */
+        USER
+    }
+
+    /** Reads one of the plan's inputs. */
+    record Read(int input) implements Action {}
+
+    /** Maps one record after the other. */
+    record Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code) implements Action {}
+
+    /** Passes on the records of all its inputs. */
+    record Union() implements Action {}
+
+    /**
+     * Brings equal keys together, in their order.
+     *
+     * @param reducer empty if the records are passed on as they are
+     */
+    record Gather(ShuffleFormat format, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer, Code code)
+            implements Action {}
+
+    /** Joins two inputs. The function takes two values, or two Iterables in a cogroup. */
+    record Join(
+            JoinType type,
+            ShuffleFormat left,
+            ShuffleFormat right,
+            DataType leftType,
+            DataType rightType,
+            Function2<Object, Object, Object> function)
+            implements Action {
+        /** The same join with its sides exchanged. */
+        public Join swapped() {
+            return new Join(
+                    type.swapped(), right, left, rightType, leftType, (one, other) -> function.apply(other, one));
+        }
+    }
+
+    /** Makes the table of a lookup. */
+    record Broadcast(ShuffleFormat format) implements Action {}
+
+    /** Writes to one of the plan's outputs. */
+    record Write(int output) implements Action {}
+}

@@ -1,0 +1,56 @@
+package io.rondo.plan.graph;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** The digest of a plan's structure. It leaves out lambdas, whose names differ between JVMs. */
+final class Fingerprint {
+    private Fingerprint() {}
+
+    static String of(JobPlan plan) {
+        StringBuilder text = new StringBuilder(plan.name());
+        for (InputPlan<?, ?> input : plan.inputs()) {
+            text.append("\nread ")
+                    .append(input.paths())
+                    .append(' ')
+                    .append(input.format().name());
+            // the record's own toString would be slow, and each attempt computes this
+            input.generated()
+                    .ifPresent(range ->
+                            text.append(' ').append(range.records()).append('/').append(range.tasks()));
+        }
+        for (Step step : plan.steps()) {
+            text.append('\n').append(step.verb()).append(step.inputs()).append(step.lookups());
+            if (step.action() instanceof Action.Gather gather) {
+                append(gather.format(), text);
+            } else if (step.action() instanceof Action.Broadcast broadcast) {
+                append(broadcast.format(), text);
+            } else if (step.action() instanceof Action.Join join) {
+                append(join.left(), text);
+                append(join.right(), text);
+            }
+        }
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            text.append("\nwrite ").append(output.name()).append(' ').append(output.path());
+            text.append(' ').append(output.format().name());
+        }
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256").digest(text.toString().getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private static void append(ShuffleFormat format, StringBuilder text) {
+        text.append(' ')
+                .append(format.keys().name())
+                .append(' ')
+                .append(format.values().name());
+        text.append(format.fold().isPresent()).append(format.partitioner().isPresent());
+        text.append(format.totalOrder()).append(format.partitions());
+    }
+}

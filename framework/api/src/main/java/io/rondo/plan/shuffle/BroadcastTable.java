@@ -1,0 +1,162 @@
+package io.rondo.plan.shuffle;
+
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * All records of a shuffle in a hash table, for lookups and hash joins. Records stay encoded, so the table is compact, and
+ * the tasks of a process can share it. One thread fills it; after that any number may read.
+ *
+ * <pre>
+ * slot   hash:32 address:32                                0 if free; open addressing
+ * entry  next:int32 keyLength valueLength key value        next is the address of the key's next entry, or 0
+ * </pre>
+ */
+public final class BroadcastTable {
+    /** The memory of a record besides its key and value, in bytes, on average. */
+    public static final int RECORD_OVERHEAD = 24;
+
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    /** An address is a page's number and an offset of so many bits. */
+    private static final int PAGE_BITS = 18;
+
+    private static final int PAGE = 1 << PAGE_BITS;
+    private static final int MAX_PAGES = 1 << Integer.SIZE - PAGE_BITS;
+    private static final int MAX_HEADER = 14;
+
+    /** Page 0 is not used, so that no address is 0. */
+    private final byte[][] pages = new byte[MAX_PAGES][];
+
+    private final ByteInput filling = new ByteInput();
+    private int lastPage;
+    private ByteOutput tail = new ByteOutput(0);
+    private long[] slots = new long[64];
+    private int keys;
+    private byte[] repeatedKey;
+
+    /** Adds a copy of a record. Its key begins at index 0. */
+    public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
+        int hash = (int) KeyHash.hash(key, 0, keyLength);
+        int slot = slot(hash, key, keyLength, filling);
+        int next = (int) slots[slot];
+        int address = allocate(MAX_HEADER + keyLength + valueLength);
+        INTS.set(tail.bytes, tail.position, next);
+        tail.position += Integer.BYTES;
+        tail.writeLength(keyLength);
+        tail.writeLength(valueLength);
+        tail.write(key, 0, keyLength);
+        tail.write(value, valueOffset, valueLength);
+        slots[slot] = (long) hash << Integer.SIZE | Integer.toUnsignedLong(address);
+        if (next == 0 && ++keys > slots.length / 4 * 3) {
+            grow();
+        } else if (next != 0 && repeatedKey == null) {
+            repeatedKey = Arrays.copyOf(key, keyLength);
+        }
+    }
+
+    private int allocate(int bytes) {
+        if (Math.min(tail.limit, PAGE) - tail.position < bytes) {
+            if (++lastPage == MAX_PAGES) {
+                throw new IllegalStateException("A lookup has more than 4 GiB. Use a join in its place.");
+            }
+            tail = new ByteOutput(Math.max(PAGE, bytes));
+            pages[lastPage] = tail.bytes;
+        }
+        return lastPage << PAGE_BITS | tail.position;
+    }
+
+    private void grow() {
+        long[] before = slots;
+        slots = new long[2 * before.length];
+        for (long entry : before) {
+            if (entry != 0) {
+                int slot = (int) (entry >>> Integer.SIZE) & slots.length - 1;
+                while (slots[slot] != 0) {
+                    slot = slot + 1 & slots.length - 1;
+                }
+                slots[slot] = entry;
+            }
+        }
+    }
+
+    /** The slot of the key, or the free one where it belongs. */
+    private int slot(int hash, byte[] key, int length, ByteInput entry) {
+        for (int slot = hash & slots.length - 1; ; slot = slot + 1 & slots.length - 1) {
+            if (slots[slot] == 0) {
+                return slot;
+            }
+            if ((int) (slots[slot] >>> Integer.SIZE) == hash) {
+                int keyLength = open((int) slots[slot], entry);
+                if (Arrays.equals(key, 0, length, entry.bytes, entry.position - keyLength, entry.position)) {
+                    return slot;
+                }
+            }
+        }
+    }
+
+    /** Points the input at an entry's value, and returns the length of the key before it. */
+    private int open(int address, ByteInput entry) {
+        entry.bytes = pages[address >>> PAGE_BITS];
+        entry.position = (address & PAGE - 1) + Integer.BYTES;
+        int keyLength = entry.readLength();
+        int valueLength = entry.readLength();
+        entry.position += keyLength;
+        entry.limit = entry.position + valueLength;
+        return keyLength;
+    }
+
+    /** An encoded key that has several records, if there is one. */
+    public Optional<byte[]> repeatedKey() {
+        return Optional.ofNullable(repeatedKey);
+    }
+
+    /** A reader for one thread. */
+    public Reader reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
+        return new Reader(keyCodec, valueCodec);
+    }
+
+    /** Finds and decodes the values of keys. */
+    public final class Reader {
+        private final Codec<Object> keyCodec;
+        private final Codec<Object> valueCodec;
+        private final ByteOutput encoded = new ByteOutput(64);
+        private final ByteInput entry = new ByteInput();
+        private int address;
+
+        private Reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
+            this.keyCodec = keyCodec;
+            this.valueCodec = valueCodec;
+        }
+
+        /** Moves to the values of a key, and returns whether it has any. */
+        public boolean find(Object key) {
+            encoded.position = 0;
+            keyCodec.write(key, encoded);
+            int hash = (int) KeyHash.hash(encoded.bytes, 0, encoded.position);
+            address = (int) slots[slot(hash, encoded.bytes, encoded.position, entry)];
+            return hasNext();
+        }
+
+        /** Whether the keys are of the type Void. */
+        public boolean takesNull() {
+            return keyCodec.fixedLength() == 0;
+        }
+
+        public boolean hasNext() {
+            return address != 0;
+        }
+
+        /** The key's next value, the last one added first. */
+        public Object next() {
+            open(address, entry);
+            address = (int) INTS.get(entry.bytes, address & PAGE - 1);
+            return valueCodec.read(entry);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.rondo.plan.stage;
+
+import io.rondo.plan.graph.ShuffleFormat;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the client found out or chose for a job. It is stored with the job, so that each attempt on any worker cuts the same
+ * stages and writes the same bytes.
+ *
+ * @param splits the number of splits of each input
+ * @param steps by the steps' ids
+ * @param broadcastLimit the largest side of a join that is sent to every task, in bytes of its table
+ * @param foldBuffer the bytes of keys that a task folds in memory before it spills; it decides which values meet first
+ * @param mergeWidth the number of spills or segments that are folded at once, for the same reason
+ */
+public record JobSizes(
+        List<Integer> splits, List<StepSize> steps, long broadcastLimit, int foldBuffer, int mergeWidth) {
+    /**
+     * @param bytes a rough estimate of what the step leaves
+     * @param partitions of a shuffle at this step, unless the program gives their number
+     * @param boundaries the key ranges of its total order; empty if a planning task must find them
+     */
+    public record StepSize(long bytes, int partitions, List<byte[]> boundaries) {}
+
+    /** The same sizes, with key ranges for a step. */
+    public JobSizes with(int step, List<byte[]> boundaries) {
+        List<StepSize> changed = new ArrayList<>(steps);
+        changed.set(step, new StepSize(steps.get(step).bytes, steps.get(step).partitions, boundaries));
+        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth);
+    }
+
+    /** The number of partitions of a step's shuffle. */
+    public int partitions(int step, ShuffleFormat format) {
+        return format.partitions() > 0 ? format.partitions() : steps.get(step).partitions;
+    }
+}

@@ -1,0 +1,97 @@
+package io.rondo.plan.stage;
+
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JoinType;
+import io.rondo.plan.graph.ShuffleFormat;
+import io.rondo.plan.graph.Step;
+
+/**
+ * Places one join. The left side is streamed, and is the one that is estimated to be larger. The first of these that is
+ * possible is taken:
+ *
+ * <ol>
+ *   <li>The left side is sorted by the key already: its stage merges the right side in.
+ *   <li>The right side is computed first and measured. A planning task chooses whether it goes to every task of the left
+ *       side, or both are merged. The graph has both ways, and the steps after the join run at the end of each.
+ *   <li>The right side is sorted already: its stage merges the left side in.
+ *   <li>Both sides are shuffled, and a new stage merges them.
+ * </ol>
+ */
+final class JoinCutter {
+    private final GraphDraft graph;
+    private final JobSizes sizes;
+    private final Step step;
+    private final int partitions;
+
+    JoinCutter(GraphDraft graph, JobSizes sizes, Step step) {
+        this.graph = graph;
+        this.sizes = sizes;
+        this.step = step;
+        this.partitions = sizes.steps().get(step.id()).partitions();
+    }
+
+    Placed place(Action.Join join, Placed left, Placed right) {
+        // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
+        boolean swap = join.type() != JoinType.LEFT && estimate(0) < estimate(1);
+        return swap ? choose(join.swapped(), right, left) : choose(join, left, right);
+    }
+
+    private long estimate(int side) {
+        return sizes.steps().get(step.inputs().get(side)).bytes();
+    }
+
+    private Placed choose(Action.Join join, Placed left, Placed right) {
+        if (step.lookups().isEmpty()) { // otherwise it gets a new stage, which can wait for any lookup
+            if (canMergeInto(left, right, join.left())) {
+                return merge(join, left, right);
+            }
+            if (sizes.broadcastLimit() > 0
+                    && !join.type().keepsRight()
+                    && StageDraft.mayWait(left.stages(), right.stages())) {
+                return adaptive(join, left, right);
+            }
+            if (canMergeInto(right, left, join.right())) {
+                return merge(join.swapped(), right, left);
+            }
+        }
+        return merge(join, shuffled(join, left), right);
+    }
+
+    /** A stage with much fewer tasks than the join needs would take longer than a shuffle. */
+    private boolean canMergeInto(Placed sorted, Placed other, ShuffleFormat format) {
+        Shuffle shuffle = sorted.sortedBy();
+        return shuffle != null
+                && shuffle.format().hashesLike(format)
+                && 2 * shuffle.partitions() > partitions
+                && StageDraft.mayWait(sorted.stages(), other.stages());
+    }
+
+    private Placed shuffled(Action.Join join, Placed left) {
+        return graph.receive(step, graph.send(step, left, join.left(), partitions));
+    }
+
+    private Placed merge(Action.Join join, Placed sorted, Placed right) {
+        Shuffle shuffle =
+                graph.send(step, right, join.right(), sorted.sortedBy().partitions());
+        graph.read(sorted, shuffle);
+        return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
+    }
+
+    private Placed adaptive(Action.Join join, Placed left, Placed right) {
+        Shuffle table = graph.send(step, right, join.right(), partitions); // a merge takes the same shuffle
+        Placed planner = graph.plan(
+                step, graph.add(step, new Operation.Measure(join.right()), right), new Operation.ChooseJoin());
+        left.await(planner.stages());
+        left.await(right.stages());
+        Placed hashed =
+                graph.add(step, new Operation.HashJoin(join, table), when(planner, JoinStrategy.BROADCAST, left));
+        Placed merged = merge(join, shuffled(join, when(planner, JoinStrategy.SORT_MERGE, left)), right);
+        merged.await(planner.stages());
+        merged.stages().forEach(stage -> stage.planner = planner.operator());
+        return graph.add(step, new Operation.Union(), hashed, merged);
+    }
+
+    private Placed when(Placed planner, JoinStrategy strategy, Placed records) {
+        return graph.add(step, new Operation.When(planner.operator(), strategy), records);
+    }
+}

@@ -1,0 +1,17 @@
+package io.rondo.plan.stage;
+
+/** How a join runs. A planning task's choice stores the ordinal. */
+public enum JoinStrategy {
+    /** Both sides are shuffled, and a stage of its own merges them. */
+    SORT_MERGE,
+    /** The small side goes to every task of the other, which is not shuffled. */
+    BROADCAST;
+
+    public byte[] encode() {
+        return new byte[] {(byte) ordinal()};
+    }
+
+    public static JoinStrategy decode(byte[] choice) {
+        return values()[choice[0]];
+    }
+}

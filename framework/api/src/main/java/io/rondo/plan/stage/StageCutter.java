@@ -1,0 +1,140 @@
+package io.rondo.plan.stage;
+
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.ShuffleFormat;
+import io.rondo.plan.graph.Step;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Cuts a plan into stages, step by step. Each input and each shuffle begins a stage, and other steps join the stages of
+ * their inputs. A stage is made to wait for another only if that cannot close a cycle.
+ */
+final class StageCutter {
+    private final JobPlan plan;
+    private final JobSizes sizes;
+    private final GraphDraft graph = new GraphDraft();
+    private final Map<Integer, Shuffle> lookups = new TreeMap<>();
+    /** The operator that leaves each step's records. */
+    private final Placed[] results;
+
+    StageCutter(JobPlan plan, JobSizes sizes) {
+        this.plan = plan;
+        this.sizes = sizes;
+        this.results = new Placed[plan.steps().size()];
+    }
+
+    StageGraph cut() {
+        BitSet needed = plan.needed();
+        for (Step step : plan.steps()) {
+            if (needed.get(step.id())) {
+                results[step.id()] = place(step);
+            }
+        }
+        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups);
+    }
+
+    private Placed place(Step step) {
+        Action action = step.action();
+        if (action instanceof Action.Read read) {
+            return graph.begin(
+                    step,
+                    new Operation.Read(read.input()),
+                    Stage.Kind.MAP,
+                    sizes.splits().get(read.input()));
+        } else if (action instanceof Action.Each each) {
+            Placed input = withLookups(step);
+            Placed mapped = withNamedOutputs(graph.add(step, new Operation.Each(each), input), each.code());
+            return each.code() == Action.Code.KEEPS_KEYS ? mapped.sortedAs(input.sortedBy()) : mapped;
+        } else if (action instanceof Action.Gather gather) {
+            return gather(step, gather);
+        } else if (action instanceof Action.Join join) {
+            Placed joined = new JoinCutter(graph, sizes, step).place(join, input(step, 0), input(step, 1));
+            joined.await(tables(step));
+            return joined;
+        } else if (action instanceof Action.Broadcast broadcast) {
+            lookups.put(step.id(), graph.send(step, input(step, 0), broadcast.format(), 1));
+            return null;
+        } else if (action instanceof Action.Write write) {
+            graph.add(step, new Operation.Write(write.output()), withLookups(step))
+                    .stages()
+                    .forEach(stage -> stage.outputs.add(write.output()));
+            return null;
+        }
+        return graph.add(step, new Operation.Union(), input(step, 0), input(step, 1));
+    }
+
+    private Placed input(Step step, int index) {
+        return results[step.inputs().get(index)];
+    }
+
+    /** The stages that make the tables which a step asks. */
+    private Set<StageDraft> tables(Step step) {
+        Set<StageDraft> stages = new LinkedHashSet<>();
+        for (int lookup : step.lookups()) {
+            stages.addAll(graph.senders(lookups.get(lookup)));
+        }
+        return stages;
+    }
+
+    private Placed withLookups(Step step) {
+        return withLookups(step, plan.steps().get(step.inputs().get(0)).types()::pairs);
+    }
+
+    /** A step's input, in stages that wait for the step's lookups. */
+    private Placed withLookups(Step step, Supplier<Codec<Object>> pairs) {
+        Placed input = input(step, 0);
+        Set<StageDraft> tables = tables(step);
+        if (!StageDraft.mayWait(input.stages(), tables)) {
+            input = graph.hold(
+                    step, input, pairs.get(), sizes.steps().get(step.id()).partitions());
+        }
+        input.await(tables);
+        return input;
+    }
+
+    private Placed withNamedOutputs(Placed placed, Action.Code code) {
+        for (int output = 0; code == Action.Code.USER && output < plan.outputs().size(); output++) {
+            if (!plan.outputs().get(output).main()) {
+                for (StageDraft stage : placed.stages()) {
+                    stage.outputs.add(output);
+                }
+            }
+        }
+        return placed;
+    }
+
+    private Placed gather(Step step, Action.Gather gather) {
+        ShuffleFormat format = gather.format();
+        int partitions = sizes.partitions(step.id(), format);
+        Placed input = format.callsFunctions() ? withLookups(step, format::pairs) : input(step, 0);
+        Shuffle shuffle = format.totalOrder() && partitions > 1
+                ? sendInRanges(step, input, format, partitions)
+                : graph.send(step, input, format, partitions);
+        Placed received =
+                graph.receive(step, new Operation.Receive(shuffle, gather.reducer(), gather.code()), Stage.Kind.REDUCE);
+        received.await(tables(step));
+        return withNamedOutputs(received, gather.code());
+    }
+
+    /** If the client could not sample the keys, the records are held until a planning task has chosen the ranges. */
+    private Shuffle sendInRanges(Step step, Placed input, ShuffleFormat format, int partitions) {
+        List<byte[]> boundaries = sizes.steps().get(step.id()).boundaries();
+        if (!boundaries.isEmpty()) {
+            return graph.send(step, input, format, partitions, boundaries, Operator.NONE);
+        }
+        Placed sample = graph.add(step, new Operation.Sample(format, partitions), input);
+        Placed planner = graph.plan(step, sample, new Operation.ChooseRanges(partitions));
+        Placed held = graph.hold(step, input, format.pairs(), partitions);
+        held.await(planner.stages());
+        held.await(tables(step));
+        return graph.send(step, held, format, partitions, List.of(), planner.operator());
+    }
+}

@@ -1,0 +1,63 @@
+package io.rondo.plan.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.codec.Copies;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.NoCodecException;
+import io.rondo.plan.graph.StepTypes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Connects the operators of a task. */
+final class Emitters {
+    private Emitters() {}
+
+    /** Gives each record to a mapper. */
+    static Emitter<Object, Object> through(Mapper<Object, Object, Object, Object> mapper, Emitter<Object, Object> out) {
+        return (key, value) -> {
+            try {
+                mapper.map(key, value, out);
+            } catch (Exception e) {
+                throw Unchecked.rethrow(e);
+            }
+        };
+    }
+
+    /** Gives each record to all emitters, in their order. */
+    static Emitter<Object, Object> toAll(List<Emitter<Object, Object>> all) {
+        if (all.size() == 1) {
+            return all.get(0);
+        }
+        return (key, value) -> {
+            for (int i = 0; i < all.size(); i++) {
+                all.get(i).emit(key, value);
+            }
+        };
+    }
+
+    /** Gives copies of mutable records, as far as their types are known. Views are valid until the next record anyway. */
+    static Emitter<Object, Object> copying(StepTypes types, Emitter<Object, Object> out) {
+        Optional<UnaryOperator<Object>> keys = copies(types.keys());
+        Optional<UnaryOperator<Object>> values = copies(types.values());
+        if (keys.isEmpty() && values.isEmpty()) {
+            return out;
+        }
+        UnaryOperator<Object> copyKey = keys.orElse(UnaryOperator.identity());
+        UnaryOperator<Object> copyValue = values.orElse(UnaryOperator.identity());
+        return (key, value) -> out.emit(copyKey.apply(key), copyValue.apply(value));
+    }
+
+    private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
+        try {
+            return StepTypes.known(type)
+                    .filter(known -> known.type() != ByteView.class && Copies.needed(known))
+                    .map(Copies::of);
+        } catch (NoCodecException e) {
+            return Optional.empty(); // within a stage, records need no codec
+        }
+    }
+}

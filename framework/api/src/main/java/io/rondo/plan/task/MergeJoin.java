@@ -1,0 +1,133 @@
+package io.rondo.plan.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Copies;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JoinType;
+import io.rondo.plan.shuffle.Groups;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.function.UnaryOperator;
+
+/**
+ * Joins two sides that are sorted by their encoded keys. It is given the records of the left side, and reads the right side
+ * as far as each key. It buffers the right values of one key; a cogroup buffers the left ones too.
+ */
+final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeable {
+    private final JoinType type;
+    private final Function2<Object, Object, Object> function;
+    private final Codec<Object> keys;
+    private final UnaryOperator<Object> copyLeft;
+    private final Groups<ByteView, ByteView> right;
+    private final TaskContext context;
+    private final ValueBuffer leftValues;
+    private final ValueBuffer rightValues;
+    private final ByteOutput encoded = new ByteOutput(64);
+    /** The encoded key of the last left record; null before the first. */
+    private byte[] group;
+    /** Whether the right side stands at a group that was not taken yet. */
+    private boolean hasRight;
+
+    MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host) throws IOException {
+        this.type = join.type();
+        this.function = join.function();
+        this.keys = join.left().keys();
+        this.copyLeft = Copies.of(join.leftType());
+        this.right = right;
+        this.context = host.context();
+        this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
+        this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
+        this.hasRight = right.nextGroup();
+    }
+
+    @Override
+    public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+        encoded.position = 0;
+        keys.write(key, encoded);
+        if (group == null || !Arrays.equals(group, 0, group.length, encoded.bytes, 0, encoded.position)) {
+            endGroup(out);
+            beginGroup(out);
+        }
+        if (type == JoinType.COGROUP) {
+            leftValues.add(value);
+            return;
+        }
+        Iterator<Object> partners = rightValues.iterator();
+        if (!partners.hasNext() && type.keepsLeft()) {
+            out.emit(key, function.apply(value, null));
+        }
+        while (partners.hasNext()) {
+            Object partner = partners.next();
+            // The function may change the value, which further partners need as it was.
+            out.emit(key, function.apply(partners.hasNext() ? copyLeft.apply(value) : value, partner));
+        }
+    }
+
+    private void beginGroup(Emitter<Object, Object> out) throws Exception {
+        group = Arrays.copyOf(encoded.bytes, encoded.position);
+        ByteView wanted = new ByteView(group);
+        while (hasRight && right.key().compareTo(wanted) < 0) {
+            passRight(out);
+        }
+        if (hasRight && right.key().equals(wanted)) {
+            bufferRight();
+            hasRight = right.nextGroup();
+        }
+    }
+
+    private void endGroup(Emitter<Object, Object> out) throws Exception {
+        if (group != null && type == JoinType.COGROUP) {
+            out.emit(keys.decode(group), function.apply(leftValues, rightValues));
+        }
+        leftValues.clear();
+        rightValues.clear();
+    }
+
+    private void bufferRight() throws IOException {
+        for (ByteView value : right.values()) {
+            context.progress();
+            rightValues.addEncoded(value.bytes, value.offset, value.length);
+        }
+    }
+
+    /** Moves past a group of the right side that has no partner. */
+    private void passRight(Emitter<Object, Object> out) throws Exception {
+        context.progress();
+        if (type.keepsRight()) {
+            Object key = keys.decode(right.key().copy());
+            bufferRight();
+            if (type == JoinType.COGROUP) {
+                out.emit(key, function.apply(leftValues, rightValues));
+            } else {
+                for (Object value : rightValues) {
+                    out.emit(key, function.apply(null, value));
+                }
+            }
+            rightValues.clear();
+        }
+        hasRight = right.nextGroup();
+    }
+
+    @Override
+    public void cleanup(Emitter<Object, Object> out) throws Exception {
+        endGroup(out);
+        while (hasRight && type.keepsRight()) {
+            passRight(out);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (leftValues) {
+            rightValues.close();
+        }
+    }
+}

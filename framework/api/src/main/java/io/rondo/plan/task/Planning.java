@@ -1,0 +1,51 @@
+package io.rondo.plan.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.plan.shuffle.KeyRanges;
+import io.rondo.plan.stage.JoinStrategy;
+import io.rondo.plan.stage.Operation;
+import io.rondo.plan.stage.StageGraph;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Takes what {@link TableSize} or {@link KeyReservoir} have emitted in all tasks, and makes a choice. */
+final class Planning implements Emitter<Object, Object> {
+    /** The tables of a job's joins may take one part in so many of a task process's heap. */
+    private static final int HEAP_DIVISOR = 3;
+
+    private final StageGraph graph;
+    private final Operation operation;
+    private final List<KeyRanges.Sample> samples = new ArrayList<>();
+
+    Planning(StageGraph graph, Operation operation) {
+        this.graph = graph;
+        this.operation = operation;
+    }
+
+    @Override
+    public void emit(Object key, Object weight) {
+        samples.add(new KeyRanges.Sample((byte[]) key, (Double) weight));
+    }
+
+    byte[] choose(int maxBytes) {
+        return operation instanceof Operation.ChooseRanges ranges
+                ? ranges(ranges.partitions(), maxBytes)
+                : strategy().encode();
+    }
+
+    private byte[] ranges(int partitions, int maxBytes) {
+        byte[] encoded = KeyRanges.encode(KeyRanges.boundaries(samples, partitions));
+        return encoded.length <= maxBytes ? encoded : ranges(Math.max(2, partitions * 3 / 4), maxBytes);
+    }
+
+    private JoinStrategy strategy() {
+        long joins = graph.operators().stream()
+                .filter(operator -> operator.operation() instanceof Operation.HashJoin)
+                .count();
+        long limit =
+                Math.min(graph.sizes().broadcastLimit(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / joins);
+        return samples.stream().mapToDouble(KeyRanges.Sample::weight).sum() <= limit
+                ? JoinStrategy.BROADCAST
+                : JoinStrategy.SORT_MERGE;
+    }
+}

@@ -1,0 +1,37 @@
+package io.rondo.plan.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.Stage;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** What an engine gives the {@link Pipeline} of one attempt. All methods are called on the task's thread. */
+public interface TaskHost {
+    TaskContext context();
+
+    /**
+     * Takes the task's records for a shuffle. Asked at most once for each. The emitter encodes a record before it returns,
+     * refuses other threads, and keeps its first failure.
+     */
+    Emitter<Object, Object> send(Shuffle shuffle) throws Exception;
+
+    /** The same for an output, in which the task leaves a file even if it emits nothing. */
+    Emitter<Object, Object> write(int output) throws Exception;
+
+    /** The task's partition of a shuffle, as {@link Shuffle#encoded} groups it. The host closes it. */
+    Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
+
+    /** All records of a shuffle. Equal keys are added in the order in which a partition has them. */
+    BroadcastTable table(Shuffle shuffle) throws Exception;
+
+    /** What a planning stage has chosen that the task's stage awaits. */
+    byte[] choice(Stage planning);
+
+    /** An existing directory for temporary files. */
+    Path scratch() throws IOException;
+}

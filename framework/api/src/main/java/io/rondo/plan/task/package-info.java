@@ -1,0 +1,2 @@
+/** Runs the operators of one task, the same in every engine. */
+package io.rondo.plan.task;

@@ -1,0 +1,275 @@
+package io.rondo.testing.graph;
+
+import io.rondo.api.Aggregates;
+import io.rondo.api.Counter;
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Lookup;
+import io.rondo.api.Mapper;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The steps of random programs. Each is written twice: with the API, and on lists. */
+enum RandomStep {
+    MAP,
+    MAP_WITH_KEY,
+    FLAT_MAP,
+    FILTER,
+    KEY_BY,
+    MAPPER,
+    UNION,
+    DISTINCT,
+    SORTED,
+    SORTED_BY,
+    TOP,
+    JOIN,
+    JOIN_SWAPPED,
+    LEFT_JOIN,
+    FULL_JOIN,
+    COGROUP,
+    LOOKUP,
+    LOOKUP_IN_REDUCER,
+    FOLD,
+    COUNT,
+    AGGREGATE,
+    MOMENTS,
+    TOP_OF_GROUP,
+    SECONDARY_SORT,
+    SESSIONS,
+    REDUCER,
+    PARTITIONER,
+    REDUCERS;
+
+    private record Rank(long value, String key) {}
+
+    /** Emits half of its records only at its end. */
+    private static final class Late implements Mapper<String, Long, String, Long> {
+        private final List<Row> kept = new ArrayList<>();
+
+        @Override
+        public void map(String key, Long value, Emitter<String, Long> out) {
+            if (value % 2 == 0) {
+                kept.add(new Row(key, value));
+            } else {
+                out.emit(key, value);
+            }
+        }
+
+        @Override
+        public void cleanup(Emitter<String, Long> out) {
+            kept.forEach(row -> out.emit(row.key(), row.value()));
+        }
+    }
+
+    /** Whether the step takes a second dataset. */
+    boolean takesTwo() {
+        return this == UNION || compareTo(JOIN) >= 0 && compareTo(LOOKUP_IN_REDUCER) <= 0;
+    }
+
+    /**
+     * @param n the step's parameter, 1 or more
+     * @param seen counts the records that MAP gets
+     */
+    Dataset<String, Long> apply(Dataset<String, Long> rows, Dataset<String, Long> others, int n, Counter seen) {
+        return switch (this) {
+            case MAP ->
+                rows.map(value -> {
+                    seen.add(1);
+                    return value + n;
+                });
+            case MAP_WITH_KEY -> rows.mapWithKey((key, value) -> value + key.length());
+            case FLAT_MAP -> rows.flatMap(RandomStep::upToTwo);
+            case FILTER -> rows.filter(value -> value % n != 1);
+            case KEY_BY -> rows.keyBy(value -> keyOf(value, n));
+            case MAPPER -> rows.map(Late.class);
+            case UNION -> rows.union(others);
+            case DISTINCT ->
+                rows.mapWithKey(Row::new).distinct().keyBy(Row::key).map(Row::value);
+            case SORTED -> rows.sorted();
+            case SORTED_BY -> rows.sortedBy(value -> value);
+            case TOP ->
+                rows.mapWithKey((key, value) -> new Rank(value, key))
+                        .top(9 * n, rank -> rank)
+                        .map(Rank::value);
+            case JOIN -> rows.join(few(others), Row::mix);
+            case JOIN_SWAPPED -> few(others).join(rows, (other, value) -> Row.mix(value, other));
+            case LEFT_JOIN -> rows.leftJoin(few(others), Row::mix);
+            case FULL_JOIN -> rows.fullJoin(few(others), Row::mix);
+            case COGROUP -> rows.cogroup(others, (left, right) -> Row.mix(Row.sum(left), Row.sum(right)));
+            case LOOKUP -> {
+                Lookup<String, Long> sums = others.fold(Long::sum).lookup();
+                yield rows.mapWithKey((key, value) -> Row.mix(value, sums.get(key)));
+            }
+            case LOOKUP_IN_REDUCER -> {
+                Lookup<String, Long> sums = others.fold(Long::sum).lookup();
+                yield rows.byKey()
+                        .reduce(
+                                (key, values, out) -> out.emit(key, Row.mix(Row.sum(values), sums.get(key))),
+                                String.class,
+                                Long.class);
+            }
+            case FOLD -> rows.fold(Long::sum);
+            case COUNT -> rows.byKey().count();
+            case AGGREGATE ->
+                rows.byKey()
+                        .aggregate(
+                                Aggregates.min(value -> value),
+                                Aggregates.max(value -> value),
+                                Aggregates.sum(value -> value),
+                                Aggregates.approximateDistinct(value -> value % 100),
+                                (min, max, sum, distinct) -> Row.chain(List.of(min, max, sum, distinct)));
+            case MOMENTS ->
+                rows.byKey()
+                        .aggregate(
+                                Aggregates.mean(value -> value),
+                                Aggregates.deviation(value -> value),
+                                RandomStep::rounded);
+            case TOP_OF_GROUP -> rows.byKey().top(n, value -> -value);
+            case SECONDARY_SORT ->
+                rows.byKey().sortedByDescending(value -> -value).mapGroups(Row::chain);
+            case SESSIONS ->
+                rows.byKey()
+                        .sortedBy(value -> value)
+                        .splitWhen((a, b) -> b - a > 10L * n)
+                        .count();
+            case REDUCER ->
+                rows.byKey()
+                        .reduce(
+                                (key, values, out) -> out.emit(keyOf(Row.sum(values), n), 1L),
+                                String.class,
+                                Long.class);
+            case PARTITIONER ->
+                rows.partitionBy((key, parts) -> key.length() % parts).records();
+            case REDUCERS -> rows.reducers(n).records();
+        };
+    }
+
+    /** The same on lists, in no particular order. */
+    List<Row> apply(List<Row> rows, List<Row> others, int n) {
+        Map<String, List<Long>> groups = Row.groups(rows);
+        Map<String, List<Long>> right = Row.groups(others);
+        Function<String, Long> sums = key -> right.containsKey(key) ? Row.sum(right.get(key)) : null;
+        Stream<Row> all = rows.stream();
+        Stream<Row> result =
+                switch (this) {
+                    case MAP -> all.map(row -> new Row(row.key(), row.value() + n));
+                    case MAP_WITH_KEY ->
+                        all.map(row ->
+                                new Row(row.key(), row.value() + row.key().length()));
+                    case FLAT_MAP ->
+                        all.flatMap(row -> Stream.of(upToTwo(row.value())).map(one -> new Row(row.key(), one)));
+                    case FILTER -> all.filter(row -> row.value() % n != 1);
+                    case KEY_BY -> all.map(row -> new Row(keyOf(row.value(), n), row.value()));
+                    case MAPPER, SORTED, SORTED_BY, PARTITIONER, REDUCERS -> all;
+                    case UNION -> Stream.concat(all, others.stream());
+                    case DISTINCT -> all.distinct();
+                    case TOP ->
+                        all.sorted(Comparator.comparing(Row::value)
+                                        .thenComparing(Row::key)
+                                        .reversed())
+                                .limit(9L * n);
+                    case JOIN, JOIN_SWAPPED, LEFT_JOIN, FULL_JOIN -> join(groups, right);
+                    case COGROUP ->
+                        keys(groups, right)
+                                .map(key -> new Row(
+                                        key,
+                                        Row.mix(
+                                                Row.sum(groups.getOrDefault(key, List.of())),
+                                                Row.sum(right.getOrDefault(key, List.of())))));
+                    case LOOKUP -> all.map(row -> new Row(row.key(), Row.mix(row.value(), sums.apply(row.key()))));
+                    case LOOKUP_IN_REDUCER ->
+                        each(groups, Row::sum)
+                                .map(row -> new Row(row.key(), Row.mix(row.value(), sums.apply(row.key()))));
+                    case FOLD -> each(groups, Row::sum);
+                    case COUNT -> each(groups, List::size);
+                    case AGGREGATE ->
+                        each(
+                                groups,
+                                values -> Row.chain(List.of(
+                                        values.get(0),
+                                        values.get(values.size() - 1),
+                                        Row.sum(values),
+                                        values.stream()
+                                                .map(value -> value % 100)
+                                                .distinct()
+                                                .count())));
+                    case MOMENTS -> each(groups, RandomStep::moments);
+                    case TOP_OF_GROUP ->
+                        several(groups, values -> values.stream().limit(n));
+                    case SECONDARY_SORT -> each(groups, Row::chain);
+                    case SESSIONS -> several(groups, values -> sessions(values, 10L * n));
+                    case REDUCER -> each(groups, Row::sum).map(row -> new Row(keyOf(row.value(), n), 1));
+                };
+        return result.toList();
+    }
+
+    /** Two values of each key, so that joins of joins stay small. */
+    private static Dataset<String, Long> few(Dataset<String, Long> rows) {
+        return rows.byKey().top(2, value -> -value);
+    }
+
+    private Stream<Row> join(Map<String, List<Long>> left, Map<String, List<Long>> right) {
+        List<Long> missing = Collections.singletonList(null);
+        return keys(left, right)
+                .flatMap(key -> left.getOrDefault(key, this == FULL_JOIN ? missing : List.of()).stream()
+                        .flatMap(value ->
+                                right
+                                        .getOrDefault(key, this == FULL_JOIN || this == LEFT_JOIN ? missing : List.of())
+                                        .stream()
+                                        .limit(2)
+                                        .map(other -> new Row(key, Row.mix(value, other)))));
+    }
+
+    private static Stream<String> keys(Map<String, ?> left, Map<String, ?> right) {
+        return Stream.concat(left.keySet().stream(), right.keySet().stream()).distinct();
+    }
+
+    private static Stream<Row> each(Map<String, List<Long>> groups, ToLongFunction<List<Long>> result) {
+        return several(groups, values -> Stream.of(result.applyAsLong(values)));
+    }
+
+    private static Stream<Row> several(Map<String, List<Long>> groups, Function<List<Long>, Stream<Long>> results) {
+        return groups.keySet().stream()
+                .flatMap(key -> results.apply(groups.get(key)).map(value -> new Row(key, value)));
+    }
+
+    private static Stream<Long> sessions(List<Long> values, long gap) {
+        List<Long> lengths = new ArrayList<>();
+        int start = 0;
+        for (int end = 1; end <= values.size(); end++) {
+            if (end == values.size() || values.get(end) - values.get(end - 1) > gap) {
+                lengths.add((long) end - start);
+                start = end;
+            }
+        }
+        return lengths.stream();
+    }
+
+    private static long moments(List<Long> values) {
+        double mean = (double) Row.sum(values) / values.size();
+        double squares = values.stream()
+                .mapToDouble(value -> (value - mean) * (value - mean))
+                .sum();
+        return rounded(mean, Math.sqrt(squares / (values.size() - 1)));
+    }
+
+    /** Rounds at an irrational number, which the last digits of a floating-point sum do not cross. */
+    private static long rounded(double mean, double deviation) {
+        return Row.mix((long) (mean + Math.PI), (long) (deviation + Math.PI));
+    }
+
+    private static Long[] upToTwo(long value) {
+        return Arrays.copyOf(new Long[] {value, value / 2}, (int) (value % 3));
+    }
+
+    static String keyOf(long value, int n) {
+        return "k" + value % (7L * n * n);
+    }
+}

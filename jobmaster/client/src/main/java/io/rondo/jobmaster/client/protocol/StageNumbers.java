@@ -1,0 +1,46 @@
+package io.rondo.jobmaster.client.protocol;
+
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Translates between the stages of a plan and the numbers by which ids and the master name them. */
+public final class StageNumbers {
+    private final List<Stage> stages;
+    private final List<Integer> numbers = new ArrayList<>();
+
+    public StageNumbers(StageGraph graph) {
+        this.stages = graph.stages();
+        int[] counts = new int[StageKind.values().length];
+        for (Stage stage : stages) {
+            StageKind kind = StageKind.valueOf(stage.kind().name());
+            numbers.add(kind.stage(counts[kind.ordinal()]++));
+        }
+    }
+
+    public int of(Stage stage) {
+        return numbers.get(stage.index());
+    }
+
+    public Stage stage(int number) {
+        return stages.get(numbers.indexOf(number));
+    }
+
+    /** The stages as a submission has them. */
+    public List<StageSpec> specs() {
+        return stages.stream()
+                .map(stage -> new StageSpec(
+                        of(stage),
+                        stage.steps(),
+                        stage.tasks(),
+                        numbers(stage.reads()),
+                        numbers(stage.awaits()),
+                        !stage.outputs().isEmpty()))
+                .toList();
+    }
+
+    private List<Integer> numbers(List<Integer> indexes) {
+        return indexes.stream().map(numbers::get).toList();
+    }
+}

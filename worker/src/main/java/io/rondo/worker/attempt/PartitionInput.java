@@ -1,0 +1,120 @@
+package io.rondo.worker.attempt;
+
+import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.stage.Operation;
+import io.rondo.plan.task.Pipeline;
+import io.rondo.worker.merge.MergedRecords;
+import io.rondo.worker.merge.ParallelMerge;
+import io.rondo.worker.merge.ReduceInput;
+import io.rondo.worker.resources.AttemptTimer;
+import io.rondo.worker.resources.DataSettings;
+import io.rondo.worker.segment.SegmentSource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** The input of a reduce task or a planning task: the merged segments of its partition. */
+final class PartitionInput implements TaskInput {
+    /** Progress is reported after this many groups, or records if there is no reducer. */
+    private static final int STRIDE = 64;
+
+    private final TaskAttempt task;
+    private final RunningAttempt attempt;
+    private final Operation.Receive receive;
+    private final ShuffleShape<Object, Object> shape;
+    private final ShuffleInputs shuffles;
+    private final DataSettings settings;
+    private final ReadProgress read;
+    private long records;
+    private long groups;
+    private long steps;
+
+    /** Fetches the segments, and blocks until all are there. */
+    PartitionInput(TaskAttempt task, Operation.Receive receive, ShuffleInputs shuffles)
+            throws IOException, InterruptedException {
+        this.task = task;
+        this.attempt = task.attempt();
+        this.receive = receive;
+        this.shape = receive.shuffle().receiving();
+        this.shuffles = shuffles;
+        this.settings = task.reserveMerge(receive.shuffle());
+        this.read = new ReadProgress(shuffles.partition(receive.shuffle()));
+    }
+
+    @Override
+    public void feed(Pipeline pipeline) throws Exception {
+        double share = shape.fold().isPresent() ? shuffles.share() : 0;
+        try (ParallelMerge segments =
+                ParallelMerge.of(read.sources(), share, task.mergeThreads(), task::shapeForAnotherThread, settings)) {
+            try {
+                if (receive.reducer().isPresent()) {
+                    feedGroups(segments.sources(), pipeline);
+                } else {
+                    feedRecords(segments.sources(), pipeline);
+                }
+            } finally {
+                if (segments.failedKey() != null) {
+                    attempt.position().group(segments.failedKey());
+                }
+            }
+        }
+    }
+
+    private void feedGroups(List<SegmentSource> sources, Pipeline pipeline) throws Exception {
+        ReduceInput<Object, Object> input = shuffles.groups(sources, shape, settings);
+        attempt.reads(input::records);
+        while (input.nextGroup()) {
+            attempt.position().group(input.key());
+            progress(++groups, input.records());
+            try {
+                shape.requirePartition(attempt.id().task(), input.key());
+                pipeline.reduce(input.key(), input.values());
+            } catch (Exception | Error e) {
+                throw task.failure(e);
+            }
+        }
+        records = input.records();
+    }
+
+    private void feedRecords(List<SegmentSource> sources, Pipeline pipeline) throws Exception {
+        attempt.timer().switchTo(AttemptTimer.Work.MERGING);
+        try (MergedRecords<Object, Object> input =
+                MergedRecords.merge(sources, shape, task.passesViews(), settings, attempt.timer())) {
+            try {
+                while (input.next()) {
+                    accept(input.key(), input.value(), pipeline);
+                    progress(input.keys(), input.records());
+                }
+            } catch (UserCode.Failed | RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+                attempt.position().group(input.lastKeyRead());
+                throw e;
+            }
+        }
+    }
+
+    private void accept(Object key, Object value, Pipeline pipeline) throws Exception {
+        try {
+            shape.requirePartition(attempt.id().task(), key);
+            pipeline.accept(key, value);
+        } catch (Exception | Error e) {
+            throw task.failure(e);
+        }
+    }
+
+    private void progress(long groupsSoFar, long recordsSoFar) {
+        groups = groupsSoFar;
+        records = recordsSoFar;
+        attempt.checkCancelled();
+        if (++steps % STRIDE == 0) {
+            attempt.reportProgress(
+                    ShuffleInputs.FETCHING + (1 - ShuffleInputs.FETCHING) * read.fraction(), task::counters);
+        }
+    }
+
+    @Override
+    public void count(Map<String, Long> counters) {
+        counters.put("rondo.reduce-input-bytes", read.bytes());
+        counters.put("rondo.reduce-input-groups", groups);
+        counters.put("rondo.reduce-input-records", records);
+    }
+}

@@ -1,0 +1,138 @@
+package io.rondo.worker.attempt;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import io.rondo.worker.merge.ReduceInput;
+import io.rondo.worker.resources.AttemptTimer.Work;
+import io.rondo.worker.resources.DataSettings;
+import io.rondo.worker.segment.SegmentCursor;
+import io.rondo.worker.segment.SegmentSource;
+import io.rondo.worker.shuffle.Fetcher;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/** Gets what an attempt needs of earlier stages: partitions, tables and choices. For one thread. */
+final class ShuffleInputs implements AutoCloseable {
+    /** The part of a reduce's progress that stands for fetching. */
+    static final double FETCHING = 0.4;
+
+    private final RunningAttempt attempt;
+    private final StageGraph graph;
+    private final StageNumbers numbers;
+    private final Fetcher fetcher;
+    private final List<ReduceInput<?, ?>> opened = new ArrayList<>();
+    /** The tasks of the stages that the attempt's stage reads. */
+    private final int senders;
+
+    private int fetched;
+
+    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, Fetcher fetcher) {
+        this.attempt = attempt;
+        this.graph = graph;
+        this.numbers = new StageNumbers(graph);
+        this.fetcher = fetcher;
+        this.senders = stage.reads().stream()
+                .mapToInt(read -> graph.stages().get(read).tasks())
+                .sum();
+    }
+
+    /** The segments of the attempt's partition, in the order of their stages and tasks. Blocks until all are there. */
+    List<SegmentSource> partition(Shuffle shuffle) throws IOException, InterruptedException {
+        List<SegmentSource> sources = new ArrayList<>();
+        for (Stage sender : graph.senders(shuffle)) {
+            sources.addAll(fetch(sender, shuffle, attempt.id().task(), more -> reportFetched(fetched + more)));
+            fetched += sender.tasks();
+        }
+        return sources;
+    }
+
+    private List<SegmentSource> fetch(Stage sender, Shuffle shuffle, int partition, IntConsumer progress)
+            throws IOException, InterruptedException {
+        Work before = attempt.timer().switchTo(Work.FETCHING);
+        Fetcher.Wanted wanted = new Fetcher.Wanted(
+                attempt.id(), numbers.of(sender), sender.tasks(), sender.firstSegment(shuffle) + partition);
+        List<SegmentSource> sources = fetcher.fetch(wanted, attempt::report, progress);
+        attempt.timer().switchTo(before);
+        return sources;
+    }
+
+    private void reportFetched(int tasks) {
+        attempt.reportProgress(FETCHING * Math.min(tasks, senders) / Math.max(1, senders), attempt::times);
+    }
+
+    /** Merges segments into groups, which stay open as long as the attempt. */
+    <K, V> ReduceInput<K, V> groups(List<SegmentSource> sources, ShuffleShape<K, V> shape, DataSettings settings)
+            throws IOException {
+        ReduceInput<K, V> groups = ReduceInput.merge(sources, shape, settings, attempt.timer());
+        opened.add(groups);
+        return groups;
+    }
+
+    /** Loads all partitions of a shuffle. */
+    BroadcastTable table(Shuffle shuffle) throws IOException, InterruptedException {
+        BroadcastTable table = new BroadcastTable();
+        for (Stage sender : graph.senders(shuffle)) {
+            for (int partition = 0; partition < shuffle.partitions(); partition++) {
+                for (SegmentSource source : fetch(sender, shuffle, partition, more -> reportFetched(fetched))) {
+                    load(source, table);
+                }
+            }
+        }
+        return table;
+    }
+
+    private void load(SegmentSource source, BroadcastTable table) throws IOException {
+        try (SegmentCursor record = new SegmentCursor(source)) {
+            while (record.next()) {
+                attempt.checkCancelled();
+                table.add(record.key, record.keyLength, record.valueBytes(), record.valueOffset, record.valueLength);
+            }
+        }
+    }
+
+    byte[] choice(Stage planning) {
+        return fetcher.choice(attempt.id().job(), numbers.of(planning));
+    }
+
+    /** See {@link Fetcher#share}. */
+    double share() {
+        return fetcher.share();
+    }
+
+    /** Throws an earlier failure to read groups. It has passed through user code, but is not that code's failure. */
+    void check() throws IOException {
+        for (ReduceInput<?, ?> groups : opened) {
+            groups.check();
+        }
+    }
+
+    /** A failure may come from a damaged map output that was read in place; then its task must run again. */
+    Exception cause(IOException failure) {
+        int damaged = attempt.cancelled() ? 0 : fetcher.reportDamagedOutputs(attempt.id(), attempt::report);
+        return damaged == 0
+                ? failure
+                : new RondoException(
+                        ErrorKind.RETRYABLE,
+                        "map-output-damaged",
+                        damaged + " map outputs were damaged on disk, and their maps run again: "
+                                + failure.getMessage(),
+                        failure);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (fetcher) {
+            for (ReduceInput<?, ?> groups : opened) {
+                groups.close();
+            }
+        }
+    }
+}

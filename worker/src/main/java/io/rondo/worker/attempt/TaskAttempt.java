@@ -1,0 +1,270 @@
+package io.rondo.worker.attempt;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
+import io.rondo.dfs.model.ChunkRef;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.stage.Operation;
+import io.rondo.plan.stage.Operator;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.task.Pipeline;
+import io.rondo.plan.task.TaskHost;
+import io.rondo.worker.resources.AttemptTimer.Work;
+import io.rondo.worker.resources.DataSettings;
+import io.rondo.worker.resources.WorkerMemory;
+import io.rondo.worker.segment.MapOutput;
+import io.rondo.worker.shuffle.Fetcher;
+import io.rondo.worker.sort.MapOutputFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a task of any stage: gives its input to its pipeline, and finishes its map output and its files. For one thread. */
+final class TaskAttempt implements TaskHost {
+    private final RunningAttempt attempt;
+    private final AttemptId id;
+    private final JobCode code;
+    private final AttemptEnvironment environment;
+    private final StageGraph graph;
+    private final Stage stage;
+    private final Operator head;
+    private final boolean views;
+    private final Path scratch;
+    private final WorkerMemory.Share memory;
+    private final ShuffleInputs shuffles;
+    private final AttemptOutputs outputs;
+    private final AttemptContext context;
+    private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
+    private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
+    private TaskInput input;
+    private MapOutputFile mapOutput;
+
+    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptEnvironment environment) {
+        this.attempt = attempt;
+        this.id = attempt.id();
+        this.code = code;
+        this.environment = environment;
+        this.graph = code.graph();
+        this.stage = new StageNumbers(graph).stage(id.stage());
+        this.head = graph.head(stage, id.task());
+        this.views = PassThrough.possible(graph, head);
+        this.scratch = environment.scratch().resolve(id.job());
+        this.memory = environment.memory().open();
+        Fetcher fetcher = new Fetcher(
+                environment.master(),
+                environment.network(),
+                environment.mapOutputs(),
+                environment.worker(),
+                scratch,
+                memory,
+                environment.memory().equalShare() / 4);
+        this.shuffles = new ShuffleInputs(attempt, graph, stage, fetcher);
+        this.outputs = new AttemptOutputs(
+                id,
+                output -> graph.partName(stage, id.task(), output),
+                code.submission(),
+                graph.plan().outputs(),
+                environment.store(),
+                environment.storages(),
+                attempt.timer());
+        this.context = new AttemptContext(attempt, code, outputs);
+    }
+
+    Report run() throws Exception {
+        try (memory;
+                shuffles;
+                outputs) {
+            try {
+                input = openInput();
+                return runPipeline();
+            } catch (IOException e) {
+                throw shuffles.cause(e);
+            }
+        }
+    }
+
+    private TaskInput openInput() throws IOException, InterruptedException {
+        if (head.operation() instanceof Operation.Receive receive) {
+            return new PartitionInput(this, receive, shuffles);
+        }
+        InputSplit split = code.file().splits().get(graph.split(stage, id.task()));
+        return new SplitInput(this, graph.plan().inputs().get(split.input()), split, environment.storages());
+    }
+
+    private Report runPipeline() throws Exception {
+        mapOutput = openMapOutput();
+        try (MapOutputFile file = mapOutput;
+                Pipeline pipeline = new Pipeline(graph, stage, id.task(), this)) {
+            UserCode.call(this::check, pipeline::setup);
+            input.feed(pipeline);
+            attempt.position().clear();
+            UserCode.call(this::check, pipeline::cleanup);
+            context.check();
+            return stage.kind() == Stage.Kind.PLAN ? planned(pipeline.choice(Choice.MAX_BYTES)) : finish(file);
+        }
+    }
+
+    private MapOutputFile openMapOutput() throws IOException {
+        List<ShuffleShape<Object, Object>> shapes = new ArrayList<>();
+        for (Shuffle shuffle : stage.sends()) {
+            ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
+            shapes.add(views ? PassThrough.ofViews(shape) : shape);
+        }
+        if (!shapes.isEmpty()) {
+            Files.deleteIfExists(scratch().resolve(id.name()));
+        }
+        DataSettings settings =
+                new DataSettings(environment.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
+        return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
+    }
+
+    private Report planned(byte[] choice) {
+        StageNumbers numbers = new StageNumbers(graph);
+        return new Report.Planned(
+                id,
+                new Choice(
+                        choice,
+                        graph.skipped(stage, choice).stream().map(numbers::of).toList()));
+    }
+
+    private Report finish(MapOutputFile file) throws IOException {
+        MapOutput output = stage.sends().isEmpty() ? null : file.finish();
+        Map<String, Long> counters = counters();
+        if (output != null) {
+            counters.put("rondo.map-output-records", records(sent));
+            counters.put("rondo.map-output-bytes", output.length());
+        }
+        ChunkRef manifest = null;
+        if (!stage.outputs().isEmpty()) {
+            counters.put("rondo.output-records", records(written));
+            manifest = outputs.prepare(counters);
+        }
+        attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
+        if (output == null) {
+            return new Report.Prepared(id, manifest, counters);
+        }
+        register(output);
+        return new Report.MapDone(id, output.digest(), counters, manifest);
+    }
+
+    private static long records(List<CheckedEmitter<Object, Object>> emitters) {
+        return emitters.stream().mapToLong(CheckedEmitter::records).sum();
+    }
+
+    /**
+     * Registers the output. If the job was forgotten in the meantime, its attempts were cancelled first, so either that
+     * removal or this one finds the output.
+     */
+    private void register(MapOutput output) {
+        environment.mapOutputs().add(id, output);
+        if (attempt.cancelled()) {
+            environment.mapOutputs().drop(id);
+            attempt.checkCancelled();
+        }
+    }
+
+    /** The exception to throw when the pipeline has thrown one: an earlier failure of the engine comes first. */
+    Exception failure(Throwable e) throws IOException {
+        check();
+        return UserCode.failure(e);
+    }
+
+    /** Throws an earlier failure to read or write a record, even if user code caught it. */
+    void check() throws IOException {
+        shuffles.check();
+        sent.forEach(CheckedEmitter::check);
+        written.forEach(CheckedEmitter::check);
+    }
+
+    RunningAttempt attempt() {
+        return attempt;
+    }
+
+    boolean passesViews() {
+        return views;
+    }
+
+    Map<String, Long> counters() {
+        Map<String, Long> counters = context.counts();
+        counters.putAll(attempt.times());
+        input.count(counters);
+        return counters;
+    }
+
+    /**
+     * Takes the memory for merging a partition. A task with a map output must give the same bytes on any worker, so it folds
+     * in the order that the submission has fixed.
+     */
+    DataSettings reserveMerge(Shuffle shuffle) {
+        DataSettings settings = new DataSettings(environment.memory().equalShare() / 2, scratch, memory);
+        if (shuffle.format().fold().isPresent() && !stage.sends().isEmpty()) {
+            settings = settings.fixedBy(graph.sizes());
+        }
+        memory.need(settings.mergeMemory());
+        return settings;
+    }
+
+    /** How many threads may fold the task's partition. Counters and lookups serve only the task's own. */
+    int mergeThreads() {
+        return stage.sends().isEmpty() && !graph.plan().binding().used()
+                ? environment.memory().slots()
+                : 1;
+    }
+
+    /** The shape of the task's partition with a fold of its own, since the user's is for one thread. */
+    ShuffleShape<?, ?> shapeForAnotherThread() {
+        return ((Operation.Receive) code.graph().operators().get(head.id()).operation())
+                .shuffle()
+                .receiving();
+    }
+
+    @Override
+    public AttemptContext context() {
+        return context;
+    }
+
+    @Override
+    public Emitter<Object, Object> send(Shuffle shuffle) {
+        int index = stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id());
+        sent.add(new CheckedEmitter<>(attempt, mapOutput.shuffle(index), Work.SORTING));
+        return sent.get(sent.size() - 1);
+    }
+
+    @Override
+    public Emitter<Object, Object> write(int output) throws IOException {
+        written.add(new CheckedEmitter<>(attempt, outputs.main(output), Work.WRITING));
+        return written.get(written.size() - 1);
+    }
+
+    @Override
+    public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws IOException, InterruptedException {
+        return shuffles.groups(shuffles.partition(shuffle), shuffle.encoded(), reserveMerge(shuffle));
+    }
+
+    @Override
+    public BroadcastTable table(Shuffle shuffle) throws Exception {
+        return code.tables().get(shuffle, () -> shuffles.table(shuffle), attempt::checkCancelled);
+    }
+
+    @Override
+    public byte[] choice(Stage planning) {
+        return code.choice(planning.index(), () -> shuffles.choice(planning));
+    }
+
+    @Override
+    public Path scratch() throws IOException {
+        return Files.createDirectories(scratch);
+    }
+}
