@@ -7,6 +7,7 @@ package io.rondo.api;
  * @param of finds in a value what is aggregated
  * @param <A> the result
  */
+@SuppressWarnings("UnusedTypeParameter") // it gives the result of a step its type
 public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of) {
     /** The methods of {@link Aggregates}. */
     public enum Kind {

@@ -160,7 +160,7 @@ public final class RandomGraph {
     }
 
     private Comparator<Row> order(int dataset) {
-        Comparator<Row> none = (one, other) -> 0;
+        Comparator<Row> none = Comparator.comparingInt(row -> 0);
         if (dataset < inputs) {
             return none;
         }
