@@ -9,6 +9,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -40,11 +41,23 @@ final class JobJson {
         fields.put("finished", status.finished());
         fields.put("maps", progress(status.maps()));
         fields.put("reduces", progress(status.reduces()));
+        if (ShownStages.several(status)) {
+            fields.put("stages", status.stages().stream().map(JobJson::stage).toList());
+        }
         fields.put("outputs", outputs.stream().map(OutputTarget::uri).toList());
         fields.put("counters", new TreeMap<>(status.counters()));
         if (status.failure() != null) {
             fields.put("failure", failure(status.failure()));
         }
+        return fields;
+    }
+
+    private static Map<String, Object> stage(StageStatus stage) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", stage.name());
+        fields.put("steps", stage.steps());
+        fields.putAll(progress(stage.progress()));
+        fields.put("skipped", stage.skipped());
         return fields;
     }
 

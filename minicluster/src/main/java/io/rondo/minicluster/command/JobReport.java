@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.CounterNames;
 import java.time.Instant;
@@ -131,6 +132,10 @@ final class JobReport {
         if (status.failure() != null) {
             text.append("\nfailure:   ").append(ending(status, List.of()));
         }
+        if (ShownStages.several(status)) {
+            text.append("\nstages:");
+            status.stages().forEach(stage -> text.append(line(stage)));
+        }
         text.append("\nattempts:");
         if (details.unnamed() > 0) {
             text.append(" (and ").append(details.unnamed()).append(" more)");
@@ -151,6 +156,13 @@ final class JobReport {
                             text.append("\n  ").append(name).append(" = ").append(value));
         }
         return text.toString();
+    }
+
+    private static String line(StageStatus stage) {
+        String done = stage.skipped()
+                ? "skipped"
+                : stage.progress().done() + "/" + stage.progress().tasks();
+        return String.format(Locale.ROOT, "%n  %-10s %-12s %s", stage.name(), done, stage.steps());
     }
 
     private static String time(long millis) {

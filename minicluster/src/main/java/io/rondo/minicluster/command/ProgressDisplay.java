@@ -3,10 +3,15 @@ package io.rondo.minicluster.command;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
- * Shows the progress of a job: a bar for each stage on a terminal, plain lines elsewhere, nothing with {@code --quiet}.
+ * Shows the progress of a job: bars for the current stages on a terminal, plain lines elsewhere, nothing with {@code --quiet}.
  */
 final class ProgressDisplay {
     private static final int BAR = 24;
@@ -17,8 +22,7 @@ final class ProgressDisplay {
     private final boolean terminal;
     private final boolean quiet;
     private JobState lastState;
-    private int lastMaps = -STEP_PERCENT;
-    private int lastReduces = -STEP_PERCENT;
+    private final Map<String, Integer> lastPercents = new HashMap<>();
     private String lastNote = "";
     private final Throughput throughput = new Throughput();
     private boolean barShown;
@@ -56,24 +60,31 @@ final class ProgressDisplay {
     }
 
     private void line(JobStatus status) {
-        int maps = percent(status.maps());
-        int reduces = percent(status.reduces());
-        boolean moved = maps - lastMaps >= STEP_PERCENT || reduces - lastReduces >= STEP_PERCENT;
+        List<StageStatus> stages = ShownStages.current(status);
+        boolean moved = stages.stream()
+                .anyMatch(stage -> percent(stage.progress()) - lastPercents.getOrDefault(stage.name(), -STEP_PERCENT)
+                        >= STEP_PERCENT);
         if (status.state() != lastState || moved) {
-            out.println(status.job() + " " + word(status.state()) + ": map " + maps + "%"
-                    + (status.reduces().tasks() > 0 ? ", reduce " + reduces + "%" : ""));
+            List<String> parts = new ArrayList<>();
+            if (ShownStages.several(status)) {
+                parts.add(ShownStages.count(status));
+            }
+            for (StageStatus stage : stages) {
+                parts.add(stage.name() + " " + percent(stage.progress()) + "%");
+                lastPercents.put(stage.name(), percent(stage.progress()));
+            }
+            out.println(status.job() + " " + word(status.state()) + ": " + String.join(", ", parts));
             lastState = status.state();
-            lastMaps = maps;
-            lastReduces = reduces;
         }
     }
 
     private static String bars(JobStatus status) {
         StringBuilder text = new StringBuilder(status.job()).append(' ').append(word(status.state()));
-        bar(text.append("  map "), status.maps());
-        if (status.reduces().tasks() > 0) {
-            bar(text.append("  reduce "), status.reduces());
+        if (ShownStages.several(status)) {
+            text.append("  ").append(ShownStages.count(status));
         }
+        ShownStages.current(status)
+                .forEach(stage -> bar(text.append("  ").append(stage.name()).append(' '), stage.progress()));
         return text.toString();
     }
 

@@ -41,7 +41,11 @@ final class Throughput {
     }
 
     private String clause(JobStatus status, double seconds) {
-        String stage = status.maps().done() < status.maps().tasks() ? "map" : "reduce";
+        // Of several stages, maps may wait for reduces.
+        boolean maps = ShownStages.several(status)
+                ? status.maps().running() > 0
+                : status.maps().done() < status.maps().tasks();
+        String stage = maps ? "map" : "reduce";
         double bytes = grown(status, "rondo." + stage + "-input-bytes") / seconds;
         double records = grown(status, "rondo." + stage + "-input-records") / seconds;
         List<String> closer = new ArrayList<>();
