@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes the files of an attempt of a job's last stage: one file of some chunks for each output, and a manifest, like
+ * Writes the files of an attempt of a stage that writes: one file of some chunks for each output, and a manifest, like
  * {@code AttemptOutputs}. Each chunk names its attempt, so that a reader notices a mixture.
  */
 final class AttemptFiles {
@@ -33,8 +33,8 @@ final class AttemptFiles {
         this.submission = submission;
     }
 
-    static String name(int task) {
-        return "part-" + (100_000 + task);
+    static String name(AttemptId attempt) {
+        return "part-" + attempt.stage() + "-" + (100_000 + attempt.task());
     }
 
     /** The content of a file's chunk. */
@@ -64,7 +64,7 @@ final class AttemptFiles {
     private CompletableFuture<SealedFile> file(int output, int stripe, int most, List<ChunkRef> chunks) {
         if (chunks.size() == most) {
             long length = chunks.stream().mapToLong(ChunkRef::length).sum();
-            return CompletableFuture.completedFuture(new SealedFile(name(attempt.task()), length, 0, chunks));
+            return CompletableFuture.completedFuture(new SealedFile(name(attempt), length, 0, chunks));
         }
         return store.write(writerId(), stripe + chunks.size(), content(attempt, output, chunks.size()))
                 .thenCompose(chunk -> {

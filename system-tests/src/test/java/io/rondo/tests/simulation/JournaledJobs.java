@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.server.core.JobCore;
 import io.rondo.jobmaster.server.core.JobRecord;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Follows all jobs through the durable records of the journal and checks them. A finished task runs again only if its
@@ -38,6 +40,10 @@ final class JournaledJobs {
     /** The chosen attempt of each finished task. */
     private final Map<String, AttemptId> chosen = new HashMap<>();
 
+    /** The same, also if its map output was lost since. */
+    private final Map<String, AttemptId> results = new HashMap<>();
+
+    private final Map<String, Set<Integer>> skipped = new HashMap<>();
     private final Map<String, Set<AttemptId>> running = new HashMap<>();
     private long secondAttempts;
     private long outputsLost;
@@ -59,8 +65,18 @@ final class JournaledJobs {
         return submissions.get(job);
     }
 
-    Optional<AttemptId> chosen(String job, int stage, int task) {
-        return Optional.ofNullable(chosen.get(task(new AttemptId(job, stage, task, 0))));
+    /** The attempts that count for the tasks of some stages of a committed job. */
+    List<AttemptId> results(String job, Predicate<StageSpec> wanted) {
+        List<AttemptId> all = new ArrayList<>();
+        for (StageSpec stage : submissions.get(job).stages()) {
+            int tasks = wanted.test(stage) && !skipped.get(job).contains(stage.number()) ? stage.tasks() : 0;
+            for (int index = 0; index < tasks; index++) {
+                String task = task(new AttemptId(job, stage.number(), index, 0));
+                require(results.containsKey(task), task + " has never finished");
+                all.add(results.get(task));
+            }
+        }
+        return all;
     }
 
     void durable(SimulatedSession session, JobRecord record) {
@@ -69,6 +85,7 @@ final class JournaledJobs {
             String submission = submitted.submission().submission();
             require(bySubmission.put(submission, submitted.job()) == null, submission + " is two jobs");
             submissions.put(submitted.job(), submitted.submission());
+            skipped.put(submitted.job(), new HashSet<>());
         } else if (record instanceof JobRecord.StateChanged changed) {
             states.put(changed.job(), changed.state());
         } else if (record instanceof JobRecord.Decided decided) {
@@ -83,6 +100,9 @@ final class JournaledJobs {
             done(finished.attempt());
         } else if (record instanceof JobRecord.AttemptPrepared prepared) {
             done(prepared.attempt());
+        } else if (record instanceof JobRecord.Planned planned) {
+            done(planned.attempt());
+            skipped.get(planned.job()).addAll(planned.choice().skipped());
         } else if (record instanceof JobRecord.AttemptEnded ended) {
             ended(session, ended);
         } else if (record instanceof JobRecord.MapLost lost) {
@@ -98,6 +118,7 @@ final class JournaledJobs {
     private void assigned(JobRecord.Assigned one) {
         AttemptId id = one.attempt();
         require(workers.put(id, one.worker()) == null, id + " was assigned twice");
+        require(!skipped.get(id.job()).contains(id.stage()), id + " is of a skipped stage");
         require(!chosen.containsKey(task(id)), id + " is an attempt of a task that is done");
         Set<AttemptId> ofTask = running.computeIfAbsent(task(id), key -> new HashSet<>());
         require(ofTask.add(id) && ofTask.size() <= 2, "too many attempts of one task: " + ofTask);
@@ -106,6 +127,7 @@ final class JournaledJobs {
 
     private void done(AttemptId id) {
         require(chosen.put(task(id), id) == null, id + " has done what was done");
+        results.put(task(id), id);
         running.get(task(id)).remove(id);
     }
 
@@ -121,7 +143,7 @@ final class JournaledJobs {
     }
 
     private void lost(SimulatedSession session, JobRecord.MapLost lost) {
-        AttemptId id = chosen.remove(task(new AttemptId(lost.job(), StageKind.MAP.stage(), lost.task(), 0)));
+        AttemptId id = chosen.remove(task(new AttemptId(lost.job(), lost.stage(), lost.task(), 0)));
         require(id != null, lost + " of a map that is not done");
         String worker = workers.get(id);
         require(
@@ -136,7 +158,7 @@ final class JournaledJobs {
     }
 
     private static String task(AttemptId attempt) {
-        return attempt.job() + attempt.kind() + attempt.task();
+        return attempt.job() + "/" + attempt.stage() + "/" + attempt.task();
     }
 
     /** Checks the end of a job as a client saw it. */
@@ -147,9 +169,15 @@ final class JournaledJobs {
         boolean commit = status.state() == JobState.SUCCEEDED;
         require(cell(status.job()).equals(Optional.of(commit)), status + ", and the cell: " + cell(status.job()));
         if (commit) {
-            JobSubmission submission = submissions.get(status.job());
-            require(status.maps().done() == submission.mapTasks(), "maps are missing: " + status);
-            require(status.reduces().done() == submission.reduceTasks(), "reduces are missing: " + status);
+            int maps = results(status.job(), stage -> stage.kind() == StageKind.MAP)
+                    .size();
+            int reduces = results(status.job(), stage -> stage.kind() == StageKind.REDUCE)
+                    .size();
+            int plans = results(status.job(), stage -> stage.kind() == StageKind.PLAN)
+                    .size();
+            require(status.counters().get("tasks") == maps + reduces, "the counters are not exact: " + status);
+            require(status.maps().done() == maps, "maps are missing: " + status);
+            require(status.reduces().done() == reduces + plans, "reduces are missing: " + status);
         } else {
             boolean killed = status.state() == JobState.KILLED;
             require(

@@ -8,8 +8,7 @@ import io.rondo.dfs.namespace.core.NamespaceRecord;
 import io.rondo.dfs.protocol.Manifest;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.server.core.JobCore;
 import java.nio.charset.StandardCharsets;
@@ -90,15 +89,11 @@ final class OutputHistory {
         looks++;
         require(visibleSince.containsKey(path), path + " was seen before it was published");
         String job = jobOf.get(path);
-        JobSubmission submission = jobs.submission(job);
         int output = Integer.parseInt(path.substring(path.lastIndexOf('-') + 1));
-        int last = submission.reduceTasks() == 0 ? StageKind.MAP.stage() : StageKind.REDUCE.stage();
-        int tasks = last == StageKind.MAP.stage() ? submission.mapTasks() : submission.reduceTasks();
         Set<String> wanted = new TreeSet<>(Set.of(SuccessFile.NAME));
-        for (int task = 0; task < tasks; task++) {
-            String name = AttemptFiles.name(task);
+        for (AttemptId attempt : jobs.results(job, StageSpec::writes)) {
+            String name = AttemptFiles.name(attempt);
             wanted.add(name);
-            AttemptId attempt = jobs.chosen(job, last, task).orElseThrow();
             List<byte[]> chunks = contents.getOrDefault(name, List.of());
             for (int i = 0; i < chunks.size(); i++) {
                 require(

@@ -10,6 +10,8 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.testing.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -134,8 +136,12 @@ final class SimulatedCluster {
     }
 
     private JobSubmission submission(String id) {
-        int maps = 1 + simulation.below(4);
-        int reduces = simulation.below(4);
+        List<StageSpec> stages = RandomProgram.stages(simulation);
+        int maps = stages.stream()
+                .filter(stage -> stage.kind() == StageKind.MAP)
+                .mapToInt(StageSpec::tasks)
+                .sum();
+        int reduces = stages.stream().mapToInt(StageSpec::tasks).sum() - maps;
         List<OutputTarget> targets = new ArrayList<>();
         for (int i = simulation.below(2); i >= 0; i--) {
             String path = "/out/" + id + "-" + i;
@@ -144,7 +150,8 @@ final class SimulatedCluster {
         }
         String name = simulation.onceIn(12) ? POISONED : "good";
         ProgramCode code = new ProgramCode("P", List.of(), List.of());
-        return new JobSubmission(id, name, "u", code, "f", JobSubmission.fileOf(id), maps, reduces, targets, Map.of());
+        return new JobSubmission(
+                id, name, "u", code, "f", JobSubmission.fileOf(id), maps, reduces, targets, Map.of(), stages);
     }
 
     /** Whether a task of the job always fails. */

@@ -4,10 +4,13 @@ import static io.rondo.tests.simulation.SimulatedFailures.watched;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -26,8 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * A worker. It models {@code Worker} and {@code ReportQueue} without threads: one poll and one report are outstanding
- * at a time, reports are repeated until they are acknowledged, map outputs exist as long as the process lives, and
- * reduces fetch them from the workers.
+ * at a time, reports are repeated until they are acknowledged, map outputs exist as long as the process lives, and tasks fetch them from the workers.
  */
 final class WorkerDaemon extends SimulatedDaemon {
     private static final int SLOTS = 2;
@@ -151,13 +153,49 @@ final class WorkerDaemon extends SimulatedDaemon {
             fail(attempt, ErrorKind.USER, "user-code-failed", "boom");
         } else if (world.faulty() && simulation.onceIn(25)) {
             fail(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt);
-        } else if (attempt.kind() == StageKind.REDUCE) {
-            fetch(attempt, submission, new BitSet());
-        } else if (submission.reduceTasks() == 0) {
-            write(attempt, submission);
         } else {
+            fetch(attempt, inputs(stage(attempt.job(), attempt.stage())), new BitSet());
+        }
+    }
+
+    private Stream<StageSpec> stages(String job) {
+        return world.invariants.submission(job).stages().stream();
+    }
+
+    private StageSpec stage(String job, int number) {
+        return stages(job).filter(stage -> stage.number() == number).findFirst().orElseThrow();
+    }
+
+    private static List<Integer> inputs(StageSpec stage) {
+        return Stream.concat(stage.awaits().stream(), stage.reads().stream()).toList();
+    }
+
+    /** A planning task skips any of the stages that await it. */
+    private void finish(AttemptId attempt) {
+        if (attempt.kind() == StageKind.PLAN) {
+            List<Integer> skipped = users(attempt)
+                    .filter(stage -> simulation.onceIn(3))
+                    .map(StageSpec::number)
+                    .toList();
+            report(new Report.Planned(attempt, new Choice(new byte[0], skipped)));
+        } else if (stage(attempt.job(), attempt.stage()).writes()) {
+            write(attempt, world.invariants.submission(attempt.job()));
+        } else {
+            succeed(attempt, null);
+        }
+    }
+
+    private Stream<StageSpec> users(AttemptId attempt) {
+        return stages(attempt.job()).filter(stage -> inputs(stage).contains(attempt.stage()));
+    }
+
+    private void succeed(AttemptId attempt, ChunkRef manifest) {
+        Map<String, Long> counters = Map.of("tasks", 1L);
+        if (users(attempt).findAny().isPresent()) {
             held.add(attempt);
-            report(new Report.MapDone(attempt, attempt.task() * 31, Map.of("records", 1L)));
+            report(new Report.MapDone(attempt, attempt.task() * 31, counters, manifest));
+        } else {
+            report(new Report.Prepared(attempt, manifest, counters));
         }
     }
 
@@ -165,23 +203,28 @@ final class WorkerDaemon extends SimulatedDaemon {
         report(new Report.Failed(attempt, kind, code, message, "", ""));
     }
 
-    /** Asks for the locations of maps and fetches them until all are there. */
-    private void fetch(AttemptId attempt, JobSubmission submission, BitSet fetched) {
+    /** Fetches one input after the other. {@code fetched} has the tasks of the first input. */
+    private void fetch(AttemptId attempt, List<Integer> inputs, BitSet fetched) {
         if (!running.contains(attempt)) {
             return;
         }
-        if (fetched.cardinality() == submission.mapTasks()) {
-            write(attempt, submission);
+        if (inputs.isEmpty()) {
+            finish(attempt);
             return;
         }
-        JobCommand.LocateMaps locate =
-                new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), StageKind.MAP.stage());
+        StageSpec input = stage(attempt.job(), inputs.get(0));
+        Runnable again = () -> fetch(attempt, inputs, fetched);
+        Runnable next = () -> fetch(attempt, inputs.subList(1, inputs.size()), new BitSet());
+        JobCommand locate = new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), input.number());
         calls.call(TIMEOUT_MILLIS, master -> master.ask(locate)).whenComplete(watched((answer, failure) -> {
-            if (failure == null && !((MapLocations) answer).jobOver()) {
-                fetch(attempt, ((MapLocations) answer).maps(), 0, fetched)
-                        .thenAccept(done -> after(FETCH_AGAIN_MILLIS, () -> fetch(attempt, submission, fetched)));
+            if (!(answer instanceof MapLocations located) || located.jobOver()) {
+                after(FETCH_AGAIN_MILLIS, again);
+            } else if (located.skipped() || located.choice() != null) {
+                next.run();
             } else {
-                after(FETCH_AGAIN_MILLIS, () -> fetch(attempt, submission, fetched));
+                fetch(attempt, located.maps(), 0, fetched)
+                        .thenAccept(done ->
+                                after(FETCH_AGAIN_MILLIS, fetched.cardinality() == input.tasks() ? next : again));
             }
         }));
     }
@@ -220,7 +263,7 @@ final class WorkerDaemon extends SimulatedDaemon {
     private void write(AttemptId attempt, JobSubmission submission) {
         new AttemptFiles(this, store, attempt, submission).prepare().whenComplete(watched((manifest, failure) -> {
             if (failure == null) {
-                report(new Report.Prepared(attempt, manifest, Map.of("written", 1L)));
+                succeed(attempt, manifest);
             } else {
                 RondoException reason = SimulatedFailures.of(failure);
                 fail(attempt, reason.kind(), reason.code(), reason.getMessage());

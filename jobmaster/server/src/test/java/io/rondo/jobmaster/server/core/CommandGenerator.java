@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -16,6 +17,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -29,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -60,6 +63,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
     private final Map<String, Long> sequences = new HashMap<>();
     private final List<JobCommand> sent = new ArrayList<>();
     private final List<JobSubmission> submitted = new ArrayList<>();
+    private final Map<String, List<StageSpec>> graphs = new HashMap<>();
     private Random random = new Random(0);
 
     @Override
@@ -88,6 +92,8 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
     public void answered(JobCommand command, Object reply) {
         if (reply instanceof Submitted one && !jobs.contains(one.job())) {
             keep(jobs, one.job());
+            graphs.put(one.job(), ((JobCommand.Submit) command).submission().stages());
+            graphs.keySet().retainAll(Set.copyOf(jobs));
         }
         if (reply instanceof JobStatus status) {
             heard(status);
@@ -161,7 +167,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
             case 6 -> new JobCommand.ListJobs(number(10));
             case 7 -> oneIn(3) ? new JobCommand.AskNeeded() : new JobCommand.Show(job());
             case 8 -> oneIn(2) ? new JobCommand.ListManifests(job(), number(1)) : new JobCommand.Describe(job());
-            case 9 -> new JobCommand.LocateMaps(job(), oneIn(9) ? null : new byte[random.nextInt(3)], number(0));
+            case 9 -> new JobCommand.LocateMaps(job(), oneIn(9) ? null : new byte[random.nextInt(3)], number(stage()));
             case 10 -> new JobCommand.Remove(job());
             case 11 -> new JobCommand.SplitsKnown(job(), some(() -> List.of("host-" + worker())));
             case 12 -> new JobCommand.StoreFailed(job(), pick(ErrorKind.values()), "code", text("no"));
@@ -190,6 +196,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
             return pick(submitted);
         }
         String id = text("s" + random.nextInt(1_000_000));
+        List<StageSpec> stages = new RandomStages(random::nextInt).graph();
         JobSubmission submission = new JobSubmission(
                 id,
                 text("name"),
@@ -202,12 +209,31 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
                                 oneIn(9) ? some(this::artifact) : List.of()),
                 text("fingerprint"),
                 text(JobSubmission.fileOf(id)),
-                number(random.nextInt(6)),
-                number(random.nextInt(3)),
+                number(Graphs.maps(stages)),
+                number(Graphs.reduces(stages)),
                 outputs(),
-                Map.of("rondo.speculation", String.valueOf(text("true"))));
+                Map.of("rondo.speculation", String.valueOf(text("true"))),
+                oneIn(5)
+                        ? List.of()
+                        : stages.stream()
+                                .map(stage -> oneIn(40) ? odd(stage) : stage)
+                                .toList());
         keep(submitted, submission);
         return submission;
+    }
+
+    private StageSpec odd(StageSpec stage) {
+        return new StageSpec(
+                oneIn(2) ? stage.number() : number(stage()),
+                text("steps"),
+                number(stage.tasks()),
+                some(() -> number(stage())),
+                some(() -> number(stage())),
+                oneIn(2));
+    }
+
+    private int stage() {
+        return pick(StageKind.values()).stage(oneIn(3) ? 1 : 0);
     }
 
     private Artifact artifact() {
@@ -254,7 +280,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         if (oneIn(10)) {
             byte[] maps = new byte[random.nextInt(9)];
             random.nextBytes(maps);
-            outputs.add(new HeldOutputs(text(anyJob()), number(0), oneIn(9) ? null : maps, number(0)));
+            outputs.add(new HeldOutputs(text(anyJob()), number(0), oneIn(9) ? null : maps, number(stage())));
         }
         return outputs;
     }
@@ -282,12 +308,15 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         if (assignment instanceof Assignment.RunOutput) {
             return new Report.OutputDone(id, "");
         }
-        boolean shuffles = random.nextBoolean(); // the job's kind is not known here, so either may be right
-        if (id.kind() == StageKind.MAP && shuffles) {
-            keep(heldBy(worker), id);
-            return new Report.MapDone(id, id.task(), Map.of("records", 1L));
+        List<StageSpec> stages = graphs.getOrDefault(id.job(), List.of());
+        if (stages.stream().noneMatch(stage -> stage.number() == id.stage())) {
+            return any(id); // the job's submission got no reply
         }
-        return new Report.Prepared(id, manifest(id), Map.of("written", 1L));
+        if (id.kind() == StageKind.PLAN) {
+            return new Report.Planned(id, new RandomStages(random::nextInt).choice(stages, id));
+        }
+        keep(heldBy(worker), id);
+        return Graphs.success(stages, id);
     }
 
     private static ChunkRef manifest(AttemptId id) {
@@ -295,13 +324,14 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
     }
 
     private Report any(AttemptId id) {
-        return switch (random.nextInt(8)) {
-            case 0 -> new Report.MapDone(id, number(1), counters());
+        return switch (random.nextInt(9)) {
+            case 0 -> new Report.MapDone(id, number(1), counters(), oneIn(2) ? null : manifest(id));
             case 1 -> new Report.Prepared(id, oneIn(4) ? null : manifest(attempt()), counters());
             case 2 -> new Report.OutputDone(id, text(""));
             case 3 -> new Report.Progress(id, oneIn(5) ? Double.NaN : random.nextDouble(), counters());
             case 4 -> new Report.MapOutputAccepted(id, text(worker()), number(1));
             case 5 -> new Report.FetchFailed(id, attempt(), text("gone"), random.nextBoolean(), text(worker()));
+            case 6 -> new Report.Planned(id, oneIn(9) ? null : choice());
             default ->
                 new Report.Failed(
                         id,
@@ -311,6 +341,11 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
                         text("record 7"),
                         text("log"));
         };
+    }
+
+    private Choice choice() {
+        return new Choice(
+                oneIn(9) ? null : new byte[Choice.MAX_BYTES / 2 * random.nextInt(4)], some(() -> number(stage())));
     }
 
     private Map<String, Long> counters() {
@@ -336,8 +371,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
 
     private AttemptId attempt() {
         String job = oneIn(20) ? text("j") : job();
-        return new AttemptId(
-                job, random.nextInt(StageKind.values().length), number(random.nextInt(4)), number(random.nextInt(3)));
+        return new AttemptId(job, stage(), number(random.nextInt(4)), number(random.nextInt(3)));
     }
 
     /** Returns the given text or, rarely, an odd one. */

@@ -13,6 +13,7 @@ import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -95,6 +96,15 @@ final class CoreDriver {
     /** Submits a job and completes the store's reservation. */
     String submit(int maps, int reduces, String... outputs) {
         String job = ((Submitted) send(new JobCommand.Submit(submission(maps, reduces, outputs)))).job();
+        send(new JobCommand.StoreDone(job, JobRecord.OutputStep.RESERVED));
+        return job;
+    }
+
+    String submit(StageSpec... stages) {
+        String id = "s" + journal.records.size();
+        JobSubmission submission =
+                Graphs.submission(id, "n", List.of(new OutputTarget("o", "rondo:/" + id, false)), List.of(stages));
+        String job = ((Submitted) send(new JobCommand.Submit(submission))).job();
         send(new JobCommand.StoreDone(job, JobRecord.OutputStep.RESERVED));
         return job;
     }

@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the jobmaster with crashes and pauses, with workers that are slow, cut off, failing, drained or dying, with
+ * Simulates the jobmaster on random graphs of stages, with crashes and pauses, with workers that are slow, cut off, failing, drained or dying, with
  * lost, repeated and late messages, and with store calls that run twice. {@code -Drondo.seed=N} repeats one history;
  * {@code -Drondo.histories=N} sets the number of histories.
  */
@@ -40,6 +40,8 @@ class JobCoreSimulationTest {
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
         System.out.println(totals);
         assertTrue(totals.seen.secondAttempts > 0 && totals.seen.moved > 0 && totals.seen.left > 0, totals::toString);
+        assertTrue(
+                totals.seen.skipped > 0 && totals.seen.preempted > 0 && totals.seen.notMadeAgain > 0, totals::toString);
     }
 
     private static final class Totals {
@@ -59,7 +61,8 @@ class JobCoreSimulationTest {
         public synchronized String toString() {
             return histories + " histories, " + events + " events, " + millis / 3_600_000 + " simulated hours, "
                     + seen.secondAttempts + " second attempts, " + seen.lost + " outputs lost, " + seen.moved
-                    + " handed over, " + seen.left + " workers left in order; 0 violations";
+                    + " handed over, " + seen.notMadeAgain + " not made again, " + seen.skipped + " stages skipped, "
+                    + seen.preempted + " slots given up, " + seen.left + " workers left in order; 0 violations";
         }
     }
 }

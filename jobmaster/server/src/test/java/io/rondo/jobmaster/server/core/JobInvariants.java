@@ -23,6 +23,7 @@ final class JobInvariants {
     private final Map<AttemptId, Integer> starts = new HashMap<>();
     private final Set<AttemptId> fetchFailures = new HashSet<>();
     private final Set<String> chosen = new HashSet<>();
+    private final Map<String, StageInvariants> stages = new HashMap<>();
     /** Running attempts by task, according to the journal. */
     private final Map<String, Set<AttemptId>> running = new HashMap<>();
 
@@ -40,12 +41,18 @@ final class JobInvariants {
         long moved;
         long left;
         long lost;
+        long skipped;
+        long preempted;
+        long notMadeAgain;
 
         void add(Seen other) {
             secondAttempts += other.secondAttempts;
             moved += other.moved;
             left += other.left;
             lost += other.lost;
+            skipped += other.skipped;
+            preempted += other.preempted;
+            notMadeAgain += other.notMadeAgain;
         }
     }
 
@@ -76,8 +83,11 @@ final class JobInvariants {
             if (record instanceof JobRecord.MapLost lost) {
                 Job job = world(master, lost.job());
                 Attempt attempt = job.tasks(lost.stage()).at(lost.task()).result();
+                // An output that was left behind is needed again if a stage that uses it has lost one of its own.
+                boolean neededAgain = Graphs.users(job.submission().stages(), lost.stage()).stream()
+                        .anyMatch(user -> hasLostAnOutput(job.tasks(user.number())));
                 require(
-                        !left.contains(attempt.worker()),
+                        !left.contains(attempt.worker()) || neededAgain,
                         attempt.id() + " runs again though its worker was allowed to stop");
                 require(
                         fetchFailures.contains(attempt.id()) || gone(master, attempt.worker()),
@@ -90,6 +100,15 @@ final class JobInvariants {
                 require(!there || gone(master, worker), ended + " though the attempt runs");
             }
         }
+    }
+
+    private static boolean hasLostAnOutput(StageTasks tasks) {
+        return tasks.count(StageTasks.Condition.FINISHED) > tasks.count(StageTasks.Condition.DONE);
+    }
+
+    StageInvariants stagesOf(String job) {
+        return stages.computeIfAbsent(
+                job, id -> new StageInvariants(world.submissionOf(id).stages(), seen));
     }
 
     private static Job world(SimMaster master, String job) {
@@ -122,8 +141,7 @@ final class JobInvariants {
             require(visible == commit, "output " + i + " visible: " + visible + ", " + status);
         }
         if (commit) {
-            require(status.maps().done() == submission.mapTasks(), "maps without a chosen attempt: " + status);
-            require(status.reduces().done() == submission.reduceTasks(), "reduces without a chosen attempt: " + status);
+            stagesOf(status.job()).succeeded(status);
         } else {
             require(status.failure() != null, "no reason is given: " + status);
             String code = status.failure().code();
@@ -141,6 +159,9 @@ final class JobInvariants {
         outputs = cells;
         for (; checked < records.size(); checked++) {
             JobRecord record = records.get(checked);
+            if (!record.job().isEmpty()) {
+                stagesOf(record.job()).durable(record);
+            }
             if (record instanceof JobRecord.Decided decided) {
                 boolean truth = world.journal.decision(decided.job()).orElseThrow();
                 require(truth == decided.commit(), decided + " but the cell says " + truth);
@@ -155,13 +176,17 @@ final class JobInvariants {
             } else if (record instanceof JobRecord.AttemptPrepared prepared) {
                 require(chosen.add(task(prepared.attempt())), prepared.attempt() + " finished a finished task");
                 ended(prepared.attempt());
+            } else if (record instanceof JobRecord.Planned planned) {
+                ended(planned.attempt());
             } else if (record instanceof JobRecord.AttemptEnded ended) {
                 ended(ended.attempt());
             } else if (record instanceof JobRecord.MapMoved moved) {
-                require(chosen.contains(map(moved.job(), moved.task())), moved + " of a map that is not done");
+                require(
+                        chosen.contains(map(moved.job(), moved.stage(), moved.task())),
+                        moved + " of a map that is not done");
                 seen.moved++;
             } else if (record instanceof JobRecord.MapLost lost) {
-                require(chosen.remove(map(lost.job(), lost.task())), "" + lost);
+                require(chosen.remove(map(lost.job(), lost.stage(), lost.task())), "" + lost);
                 seen.lost++;
             }
         }
@@ -190,12 +215,12 @@ final class JobInvariants {
         running.getOrDefault(task(attempt), new HashSet<>()).remove(attempt);
     }
 
-    private static String map(String job, int task) {
-        return task(new AttemptId(job, StageKind.MAP.stage(), task, 0));
+    private static String map(String job, int stage, int task) {
+        return task(new AttemptId(job, stage, task, 0));
     }
 
     private static String task(AttemptId attempt) {
-        return attempt.job() + attempt.kind() + attempt.task();
+        return attempt.job() + "/" + attempt.stage() + "/" + attempt.task();
     }
 
     /** A new leader must have the state that follows from the journal, read as a whole or through a snapshot. */
@@ -253,7 +278,7 @@ final class JobInvariants {
         }
     }
 
-    private static void require(boolean holds, String otherwise) {
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new AssertionError(otherwise);
         }

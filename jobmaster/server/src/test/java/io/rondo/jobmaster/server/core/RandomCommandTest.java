@@ -9,8 +9,10 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -104,8 +106,15 @@ class RandomCommandTest {
 
     private static String shown(Object answer) {
         return answer instanceof CommandResult<?, ?> decision
-                ? decision.records() + "\n" + decision.effects() + "\n" + decision.reply()
+                ? decision.records() + "\n" + decision.effects() + "\n" + comparable(decision.reply())
                 : answer.toString();
+    }
+
+    /** A choice contains an array, whose text says nothing of its content. */
+    private static Object comparable(Object reply) {
+        return reply instanceof MapLocations locations
+                ? Arrays.toString(Wire.of(MapLocations.class).encode(locations))
+                : reply;
     }
 
     private Object decide(JobCore asked, JobCommand command) {

@@ -292,7 +292,11 @@ final class SimMaster {
                 throw RondoException.retryable(ErrorCode.STORE_UNREACHABLE, "before");
             }
             if (!over && !(effect instanceof JobEffect.WriteHistory)) {
-                core.decide(new JobCommand.AskStoreJob(effect), simulation.now());
+                StoreJob job = (StoreJob) core.decide(new JobCommand.AskStoreJob(effect), simulation.now())
+                        .reply();
+                if (effect instanceof JobEffect.PrepareInStore) {
+                    world.invariants.stagesOf(job.id()).prepared(job.manifests());
+                }
             }
             JobCommand result = execute(effect);
             if (world.faults && simulation.onceIn(10)) {

@@ -2,12 +2,11 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.model.ChunkId;
-import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -15,6 +14,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.testing.simulation.Simulation;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -137,11 +137,23 @@ final class SimWorker {
     private void start(Assignment assignment) {
         if (running.add(assignment.attempt())) {
             world.invariants.started(assignment.attempt());
-            long millis = (long) slowness * (10 + simulation.below(simulation.onceIn(10) ? 20_000 : 2_000));
-            ends.put(assignment.attempt(), new Work(simulation.now(), simulation.now() + millis));
-            simulation.after(millis, () -> finish(assignment));
-            tellProgress(assignment.attempt());
+            AttemptId attempt = assignment.attempt();
+            List<Integer> inputs = attempt.kind() == StageKind.OUTPUT
+                    ? List.of()
+                    : Graphs.inputs(stage(attempt.job(), attempt.stage()));
+            fetch(assignment, inputs, new BitSet());
         }
+    }
+
+    private StageSpec stage(String job, int number) {
+        return Graphs.find(world.submissionOf(job).stages(), number);
+    }
+
+    private void compute(Assignment assignment) {
+        long millis = (long) slowness * (10 + simulation.below(simulation.onceIn(10) ? 20_000 : 2_000));
+        ends.put(assignment.attempt(), new Work(simulation.now(), simulation.now() + millis));
+        simulation.after(millis, () -> finish(assignment));
+        tellProgress(assignment.attempt());
     }
 
     private void tellProgress(AttemptId attempt) {
@@ -180,19 +192,16 @@ final class SimWorker {
             report(new Report.Failed(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt, "", ""));
         } else if (assignment instanceof Assignment.RunOutput output) {
             report(runOutput(submission, output));
-        } else if (attempt.kind() == StageKind.REDUCE) {
-            fetch(attempt, submission.mapTasks());
-        } else if (submission.reduceTasks() == 0) {
-            report(prepared(attempt));
+        } else if (attempt.kind() == StageKind.PLAN) {
+            report(new Report.Planned(
+                    attempt, new RandomStages(simulation::below).choice(submission.stages(), attempt)));
         } else {
-            held.add(attempt);
-            report(new Report.MapDone(attempt, attempt.task() * 31, Map.of("records", 1L)));
+            Report success = Graphs.success(submission.stages(), attempt);
+            if (success instanceof Report.MapDone) {
+                held.add(attempt);
+            }
+            report(success);
         }
-    }
-
-    private static Report prepared(AttemptId attempt) {
-        ChunkRef manifest = new ChunkRef(new ChunkId("t" + attempt.job(), attempt.task(), attempt.attempt(), 0), 1, 1);
-        return new Report.Prepared(attempt, manifest, Map.of("written", 1L));
     }
 
     private Report runOutput(JobSubmission submission, Assignment.RunOutput work) {
@@ -208,36 +217,51 @@ final class SimWorker {
         }
     }
 
-    /** Asks for the locations of map outputs until all could be fetched. */
-    private void fetch(AttemptId attempt, int maps) {
+    /** Fetches one input after the other, and then computes. {@code fetched} has the tasks of the first input. */
+    private void fetch(Assignment assignment, List<Integer> inputs, BitSet fetched) {
+        AttemptId attempt = assignment.attempt();
         if (!alive || !running.contains(attempt)) {
             return;
         }
-        if (!reachable()) {
-            simulation.after(PAUSE, () -> fetch(attempt, maps));
+        if (inputs.isEmpty()) {
+            compute(assignment);
             return;
         }
-        world.call(new JobCommand.LocateMaps(attempt.job(), new byte[0], StageKind.MAP.stage()), answer -> {
+        if (!reachable()) {
+            simulation.after(PAUSE, () -> fetch(assignment, inputs, fetched));
+            return;
+        }
+        StageSpec input = stage(attempt.job(), inputs.get(0));
+        world.call(new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), input.number()), answer -> {
             if (!alive || !running.contains(attempt)) {
                 return;
             }
-            boolean all = answer instanceof MapLocations some && some.maps().size() == maps;
-            if (answer instanceof MapLocations locations && !locations.jobOver()) {
-                for (MapLocation map : locations.maps()) {
-                    SimWorker source = world.workers.get(map.worker());
-                    if (!source.reachable() || !source.held.contains(map.attempt())) {
-                        all = false;
-                        world.invariants.fetchFailed(map.attempt());
-                        report(new Report.FetchFailed(attempt, map.attempt(), "unreachable", false, map.worker()));
-                    }
-                }
-            }
-            if (all) {
-                report(prepared(attempt));
+            if (answer instanceof MapLocations located
+                    && !located.jobOver()
+                    && fetchAll(attempt, input, located, fetched)) {
+                fetch(assignment, inputs.subList(1, inputs.size()), new BitSet());
             } else {
-                simulation.after(500, () -> fetch(attempt, maps));
+                simulation.after(500, () -> fetch(assignment, inputs, fetched));
             }
         });
+    }
+
+    /** Returns whether the whole input is there. */
+    private boolean fetchAll(AttemptId attempt, StageSpec input, MapLocations located, BitSet fetched) {
+        if (input.kind() == StageKind.PLAN) {
+            world.invariants.stagesOf(attempt.job()).toldChoice(input.number(), located);
+            return true;
+        }
+        for (MapLocation map : located.maps()) {
+            SimWorker source = world.workers.get(map.worker());
+            if (source.reachable() && source.held.contains(map.attempt())) {
+                fetched.set(map.attempt().task());
+            } else {
+                world.invariants.fetchFailed(map.attempt());
+                report(new Report.FetchFailed(attempt, map.attempt(), "unreachable", false, map.worker()));
+            }
+        }
+        return located.skipped() || fetched.cardinality() == input.tasks();
     }
 
     private void report(Report report) {

@@ -5,7 +5,6 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.testing.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,8 +53,7 @@ final class SimWorld {
     }
 
     private JobSubmission submission(String id) {
-        int maps = simulation.onceIn(10) ? 0 : 1 + simulation.below(6);
-        int reduces = simulation.below(4);
+
         List<OutputTarget> outputs = new ArrayList<>();
         for (int i = simulation.below(2); i >= 0; i--) {
             outputs.add(
@@ -63,8 +61,7 @@ final class SimWorld {
         }
         int kind = simulation.below(12);
         String name = kind == 0 ? "poisoned" : kind == 1 ? "exists" : "good";
-        ProgramCode code = new ProgramCode("P", List.of(), List.of());
-        return new JobSubmission(id, name, "u", code, "f", JobSubmission.fileOf(id), maps, reduces, outputs, Map.of());
+        return Graphs.submission(id, name, outputs, new RandomStages(simulation::below).graph());
     }
 
     boolean exists(String job) {

@@ -9,6 +9,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -93,5 +94,23 @@ class SubmissionRulesTest {
     @Test
     void theJobFileMustBelongToTheSubmission() {
         assertTrue(refusal(submission("s", "/somebody/elses", CODE, OUT)).contains("/.rondo/jobs/s"));
+    }
+
+    /** The limits of tasks and memory are checked with the sums. */
+    @Test
+    void stagesWithMoreTasksThanTheSubmissionStatesAreRefused() {
+        assertTrue(refusal(new JobSubmission(
+                        "s",
+                        "n",
+                        "u",
+                        CODE,
+                        "f",
+                        JobSubmission.fileOf("s"),
+                        1,
+                        1,
+                        OUT,
+                        Map.of(),
+                        StageSpec.mapReduce(1, 9)))
+                .contains("not the sums"));
     }
 }
