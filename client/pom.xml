@@ -24,6 +24,10 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-base</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-formats</artifactId>
+    </dependency>
     <!-- Only daemons talk to ZooKeeper. -->
     <dependency>
       <groupId>io.rondo</groupId>

@@ -12,5 +12,6 @@ enum CaptureKind {
     OPTIONAL,
     CLASS,
     PATH,
-    PATTERN
+    PATTERN,
+    STORED
 }

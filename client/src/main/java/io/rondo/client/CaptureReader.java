@@ -69,6 +69,7 @@ final class CaptureReader {
             case COLLECTION -> readCollection();
             case MAP -> readMap();
             case OPTIONAL -> Optional.ofNullable(read());
+            case STORED -> new StoredFiles<>((StoredFiles.Description) read(), null);
             case CLASS -> readClass();
             case PATH -> Path.of((String) read());
             case PATTERN -> Pattern.compile((String) read(), in.readInt());

@@ -78,6 +78,9 @@ final class CaptureWriter {
     private void writeByKind(Object value) throws IOException, ReflectiveOperationException {
         if (value instanceof Jobs || value instanceof Job) {
             throw refusal(value, "Only the client runs jobs.", null);
+        } else if (value instanceof StoredFiles<?, ?> stored) {
+            begin(CaptureKind.STORED);
+            write(stored.description());
         } else if (value.getClass().isHidden()) {
             writeLambda(value);
         } else if (value instanceof Record) {

@@ -3,6 +3,7 @@ package io.rondo.client;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.jobmaster.client.submit.JobPreparation;
@@ -10,9 +11,13 @@ import io.rondo.jobmaster.client.submit.LoadedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -21,6 +26,7 @@ final class Connection implements AutoCloseable {
     private final Engine engine;
     private final JobJars jars;
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("client"));
+    private final Set<TemporaryOutputs> temporary = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     Connection(Engine engine) {
@@ -64,9 +70,29 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    Job submit(LoadedProgram program, List<String> arguments, List<Path> code, Options options) {
+    /** Begins temporary outputs that end with the client at the latest. */
+    synchronized TemporaryOutputs openOutputs(boolean collecting) {
+        TemporaryOutputs outputs = new TemporaryOutputs(engine(), collecting);
+        temporary.add(outputs);
+        return outputs;
+    }
+
+    void closeOutputs(TemporaryOutputs outputs) {
+        despiteInterrupt(outputs::close);
+        temporary.remove(outputs);
+    }
+
+    /** @param hints settings for workers that users cannot give */
+    Job submit(
+            LoadedProgram program,
+            List<String> arguments,
+            List<Path> code,
+            Options options,
+            Map<String, String> hints) {
         JobPreparation.Request plain = JobPreparation.Request.of(
                 program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.overwriting());
+        Map<String, String> settings = new HashMap<>(plain.settings());
+        settings.putAll(hints);
         int own = Math.min(1, code.size());
         JobPreparation.Request request = new JobPreparation.Request(
                 program,
@@ -74,7 +100,7 @@ final class Connection implements AutoCloseable {
                 arguments,
                 code.subList(own, code.size()),
                 plain.files(),
-                plain.settings(),
+                settings,
                 plain.overwrite(),
                 plain.splitBytes(),
                 plain.reducers(),
@@ -106,9 +132,25 @@ final class Connection implements AutoCloseable {
             closed = true;
         }
         threads.shutdownNow();
-        boolean interrupted = Thread.interrupted(); // an interrupted thread could not call the engine
-        try (jars) {
-            engine.close();
+        despiteInterrupt(() -> {
+            try (Closer parts = new Closer()) {
+                parts.add(jars);
+                if (engine.embedded()) { // its jobs end first, or they would make their directories again
+                    temporary.forEach(parts::add);
+                    parts.add(engine);
+                } else {
+                    parts.add(engine);
+                    temporary.forEach(parts::add);
+                }
+            }
+        });
+    }
+
+    /** An interrupted thread could not call the engine. */
+    private static void despiteInterrupt(Runnable cleaning) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            cleaning.run();
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

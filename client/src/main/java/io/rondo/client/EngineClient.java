@@ -9,7 +9,7 @@ final class EngineClient extends JobRunner implements Rondo {
     private final Connection connection;
 
     EngineClient(Connection connection) {
-        super(connection, Options.NONE);
+        super(connection, connection.openOutputs(false), Options.NONE);
         this.connection = connection;
     }
 

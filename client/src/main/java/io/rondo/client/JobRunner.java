@@ -3,11 +3,14 @@ package io.rondo.client;
 import io.rondo.api.Args;
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the jobs of a client or of one workflow, each with the same options. */
 class JobRunner implements Jobs {
@@ -15,31 +18,33 @@ class JobRunner implements Jobs {
     private static final Duration ABORT = Duration.ofSeconds(30);
 
     private final Connection connection;
+    private final TemporaryOutputs temporary;
     private final Options options;
 
-    JobRunner(Connection connection, Options options) {
+    JobRunner(Connection connection, TemporaryOutputs temporary, Options options) {
+        this.temporary = temporary;
         this.connection = connection;
         this.options = options;
     }
 
     @Override
     public Jobs jars(Path... jars) {
-        return new JobRunner(connection, options.jars(jars));
+        return new JobRunner(connection, temporary, options.jars(jars));
     }
 
     @Override
     public Jobs files(Path... files) {
-        return new JobRunner(connection, options.files(files));
+        return new JobRunner(connection, temporary, options.files(files));
     }
 
     @Override
     public Jobs setting(String name, String value) {
-        return new JobRunner(connection, options.setting(name, value));
+        return new JobRunner(connection, temporary, options.setting(name, value));
     }
 
     @Override
     public Jobs overwrite() {
-        return new JobRunner(connection, options.overwrite());
+        return new JobRunner(connection, temporary, options.overwrite());
     }
 
     @Override
@@ -49,10 +54,39 @@ class JobRunner implements Jobs {
 
     @Override
     public JobResult run(PortableProgram program) throws JobFailed, InterruptedException {
-        return runLambda(new LambdaProgram(), program);
+        return runLambda(new LambdaProgram(), program, "");
     }
 
-    private JobResult runLambda(LambdaProgram program, Object lambda) throws JobFailed, InterruptedException {
+    @Override
+    public <K, V> StoredFiles<K, V> store(Query<K, V> query) throws JobFailed, InterruptedException {
+        String output = connection.call(temporary::next);
+        try {
+            LambdaProgram program = new LambdaProgram();
+            JobResult job = runLambda(program, query, output);
+            StoredFiles<K, V> stored =
+                    new StoredFiles<>(new StoredFiles.Description(output, program.storedTypes(), job), temporary);
+            temporary.keep(stored);
+            return stored;
+        } catch (JobFailed | InterruptedException e) {
+            temporary.abandon(output);
+            throw e;
+        }
+    }
+
+    @Override
+    public <K, V> List<V> collect(Query<K, V> query) throws JobFailed, InterruptedException {
+        StoredFiles<K, V> stored = store(query);
+        try {
+            return connection.call(
+                    () -> CollectedValues.of(stored, connection.engine().storage(stored.name())));
+        } finally {
+            stored.discard();
+            Reference.reachabilityFence(stored);
+        }
+    }
+
+    private JobResult runLambda(LambdaProgram program, Object lambda, String output)
+            throws JobFailed, InterruptedException {
         Class<?> owner = lambda.getClass().getNestHost();
         byte[] encoded = connection.call(() -> CaptureWriter.encode(lambda));
         List<Path> resources = LambdaProgram.fitsArgument(encoded)
@@ -64,10 +98,16 @@ class JobRunner implements Jobs {
                 jars.addAll(resources);
                 try (LoadedProgram loaded =
                         new LoadedProgram(program, LoadedProgram.classLoader(resources, owner.getClassLoader()))) {
-                    return connection.submit(loaded, LambdaProgram.arguments(owner, encoded), jars, options);
+                    return connection.submit(
+                            loaded,
+                            LambdaProgram.arguments(owner, encoded, output),
+                            jars,
+                            options,
+                            Map.of(JobSubmission.SHARED_CLASSES, temporary.id()));
                 }
             }));
         } finally {
+            Reference.reachabilityFence(lambda); // what it has captured stays stored while the job reads it
             resources.forEach(connection.jars()::remove);
         }
     }
@@ -104,6 +144,11 @@ class JobRunner implements Jobs {
 
     @Override
     public void runWorkflow(Workflow workflow, String... args) throws Exception {
-        workflow.run(new JobRunner(connection, options), new Args(List.of(args)));
+        TemporaryOutputs own = connection.openOutputs(true);
+        try {
+            workflow.run(new JobRunner(connection, own, options), new Args(List.of(args)));
+        } finally {
+            connection.closeOutputs(own);
+        }
     }
 }

@@ -1,9 +1,14 @@
 package io.rondo.client;
 
 import io.rondo.api.Args;
+import io.rondo.api.Dataset;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Output;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.formats.avro.StoredRecords;
+import io.rondo.plan.Plans;
+import io.rondo.plan.RecordTypes;
 import io.rondo.plan.codec.NoCodecException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,14 +28,18 @@ final class LambdaProgram implements Program {
     /** Arguments are kept in the master's journal and memory. */
     private static final int MAX_ARGUMENT_BYTES = 6 << 10;
 
+    private RecordTypes storedTypes;
+
     static boolean fitsArgument(byte[] lambda) {
         return lambda.length <= MAX_ARGUMENT_BYTES;
     }
 
-    static List<String> arguments(Class<?> owner, byte[] lambda) {
+    /** @param output where the dataset of a query is stored; empty for a program */
+    static List<String> arguments(Class<?> owner, byte[] lambda, String output) {
         return List.of(
                 owner.getSimpleName(),
-                fitsArgument(lambda) ? Base64.getEncoder().encodeToString(lambda) : RESOURCE);
+                fitsArgument(lambda) ? Base64.getEncoder().encodeToString(lambda) : RESOURCE,
+                output);
     }
 
     @Override
@@ -38,7 +47,11 @@ final class LambdaProgram implements Program {
         String name = args.get(0);
         Object lambda = decode(args.get(1));
         try {
-            ((PortableProgram) lambda).define(plan);
+            if (args.get(2).isEmpty()) {
+                ((PortableProgram) lambda).define(plan);
+            } else {
+                store(((Query<?, ?>) lambda).define(plan), args.get(2));
+            }
         } catch (IllegalPlan | NoCodecException e) {
             throw e;
         } catch (Exception e) {
@@ -49,6 +62,19 @@ final class LambdaProgram implements Program {
         } catch (IllegalPlan expected) {
             // The lambda has named the job itself.
         }
+    }
+
+    private <K, V> void store(Dataset<K, V> dataset, String output) {
+        if (dataset == null) {
+            throw new IllegalPlan("The query returns null in place of a dataset.");
+        }
+        storedTypes = Plans.types(dataset);
+        dataset.write(new Output<K, V>(output, StoredRecords.output(storedTypes.keys(), storedTypes.values())));
+    }
+
+    /** The types of a query's dataset, once it is defined. */
+    RecordTypes storedTypes() {
+        return storedTypes;
     }
 
     private static Object decode(String argument) throws IOException {

@@ -4,6 +4,7 @@ import io.rondo.api.Program;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** A program's class with its arguments and options. */
 record ProgramSubmission(
@@ -37,7 +38,7 @@ record ProgramSubmission(
             try (LoadedProgram loaded = new LoadedProgram(
                     LoadedProgram.instantiate(program, jars),
                     LoadedProgram.classLoader(List.of(), program.getClassLoader()))) {
-                return connection.submit(loaded, arguments, jars, options);
+                return connection.submit(loaded, arguments, jars, options, Map.of());
             }
         });
     }

@@ -27,7 +27,8 @@ public interface Engine extends AutoCloseable {
     Storage storage(String uri);
 
     /**
-     * Defines and checks a job. The request's class loader is closed once the job has started; its jars stay until the
+     * Defines the request's instance of the program, and checks the job.
+     * The request's class loader is closed once the job has started; its jars stay until the
      * job ends or the client is closed. Whoever defines the program must make a loader of these jars the thread's context
      * class loader.
      */

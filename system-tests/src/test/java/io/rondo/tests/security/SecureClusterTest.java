@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rondo.api.Text;
 import io.rondo.authority.Holder;
 import io.rondo.authority.ReplacementStep;
 import io.rondo.base.error.RondoException;
@@ -24,9 +25,12 @@ import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkWriter;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.base.wire.Wire;
+import io.rondo.client.Rondo;
+import io.rondo.client.Stored;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.model.ChunkId;
+import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.protocol.ChunkRequest;
 import io.rondo.dfs.protocol.NamespaceProtocol;
@@ -127,6 +131,22 @@ class SecureClusterTest {
     private static void kill(String job) {
         cluster.jobs("admin").kill(job, "done");
         cluster.jobs("admin").await(job, status -> {});
+    }
+
+    @Test
+    void whatAnnStoresIsClosedToEve() throws Exception {
+        cluster.store("eve").mkdirs(StorePath.TEMPORARY_DIRECTORY);
+        try (Rondo ann = Rondo.connect(
+                cluster.daemons.addresses(),
+                Map.of("rondo.secrets", cluster.bundle("ann").toString()))) {
+            Stored<Long, String> diary = ann.store(plan -> plan.read(Text.lines("rondo:/ann/diary")));
+            StorePath path = StorePath.of(StoreUri.path(diary.name()));
+
+            assertDenied(() -> cluster.store("eve").list(path.toString()));
+            assertDenied(() -> cluster.store("eve").delete(path.parent().toString(), true));
+            assertDenied(() -> cluster.prepare("eve", WordCount.class, "rondo:/eve/diary", diary.name()));
+            assertEquals(List.of("dear diary of ann"), ann.collect(plan -> plan.read(diary)));
+        }
     }
 
     /** With {@code -Drondo.write-table=true} the page is written instead. */

@@ -11,7 +11,6 @@ import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
-import io.rondo.jobmaster.client.submit.JobClassLoader;
 import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
@@ -42,20 +41,28 @@ import java.util.zip.ZipException;
 public final class JobCode implements AutoCloseable {
     private final JobSubmission submission;
     private final JobFile file;
+    private final JobLoaders loaders;
     private final URLClassLoader loader;
     private final Map<String, Path> sideFiles;
     private final BroadcastTables tables = new BroadcastTables();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
 
-    private JobCode(JobSubmission submission, JobFile file, URLClassLoader loader, Map<String, Path> sideFiles) {
+    private JobCode(
+            JobSubmission submission,
+            JobFile file,
+            JobLoaders loaders,
+            URLClassLoader loader,
+            Map<String, Path> sideFiles) {
         this.sideFiles = Map.copyOf(sideFiles);
         this.submission = submission;
         this.file = file;
+        this.loaders = loaders;
         this.loader = loader;
     }
 
     /** Fetches the job's files into the directory and checks the digest of each. */
-    public static JobCode load(JobSubmission submission, FileStore store, Path directory) throws IOException {
+    public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders)
+            throws IOException {
         List<URL> urls = new ArrayList<>();
         Map<String, Path> sideFiles = new HashMap<>();
         for (Artifact artifact : submission.code().jars()) {
@@ -68,8 +75,7 @@ public final class JobCode implements AutoCloseable {
             }
         }
         JobFile file = Wire.of(JobFile.class).decode(store.readAll(submission.jobFile()));
-        URLClassLoader loader = new JobClassLoader(urls, JobCode.class.getClassLoader());
-        return new JobCode(submission, file, loader, sideFiles);
+        return new JobCode(submission, file, loaders, loaders.acquire(submission, urls), sideFiles);
     }
 
     /**
@@ -188,6 +194,6 @@ public final class JobCode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        loader.close();
+        loaders.release(loader);
     }
 }

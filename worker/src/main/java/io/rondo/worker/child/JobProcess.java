@@ -21,6 +21,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
+import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.resources.WorkerMemory;
 import java.io.IOException;
@@ -132,7 +133,7 @@ final class JobProcess {
 
     private synchronized JobCode code() throws IOException {
         if (code == null) {
-            code = JobCode.load(begin.submission(), store, directory.resolve("code"));
+            code = JobCode.load(begin.submission(), store, directory.resolve("code"), new JobLoaders());
         }
         return code;
     }

@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
+import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.attempt.RunningAttempt;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs attempts in this process, each job in its own class loader. Code that ignores interrupts cannot be stopped here:
+ * Runs attempts in this process, each job or workflow in its own class loader. Code that ignores interrupts cannot be stopped here:
  * it runs on until it next emits, and its results are ignored.
  */
 public final class InProcessTaskRunner implements TaskRunner {
@@ -23,6 +24,7 @@ public final class InProcessTaskRunner implements TaskRunner {
     private final FileStore store;
     private final Path scratch;
     private final Attempts attempts;
+    private final JobLoaders loaders = new JobLoaders();
     private final LoadOnceCache<JobCode> jobs = new LoadOnceCache<>();
 
     public InProcessTaskRunner(AttemptEnvironment environment) {
@@ -39,7 +41,7 @@ public final class InProcessTaskRunner implements TaskRunner {
 
     private JobCode code(String job, JobSubmission submission) throws IOException {
         return jobs.get(
-                job, () -> JobCode.load(submission, store, scratch.resolve(job).resolve("code")));
+                job, () -> JobCode.load(submission, store, scratch.resolve(job).resolve("code"), loaders));
     }
 
     @Override
@@ -59,5 +61,6 @@ public final class InProcessTaskRunner implements TaskRunner {
     public void close() {
         attempts.close();
         jobs.removeAll(InProcessTaskRunner::close);
+        loaders.close();
     }
 }

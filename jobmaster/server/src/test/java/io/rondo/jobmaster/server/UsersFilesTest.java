@@ -12,6 +12,7 @@ import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.model.StorePath;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
@@ -20,6 +21,7 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.StoreJob;
 import io.rondo.plan.InputSplit;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,9 +32,10 @@ import org.junit.jupiter.api.Test;
 /** Tests that what users put into the engine's directory neither holds up the master nor fills its heap. */
 class UsersFilesTest {
     private static final String PROGRAMS = "/.rondo/artifacts-2026-01-01";
+    private static final String TEMPORARY = StorePath.TEMPORARY_DIRECTORY + "/workflow";
     private static final String BLOCKED = JobSubmission.fileOf("blocked");
-    private static final List<String> PATHS =
-            List.of(PROGRAMS, PROGRAMS + "/blocked", PROGRAMS + "/jar", BLOCKED, JobSubmission.fileOf("old"));
+    private static final List<String> PATHS = List.of(
+            TEMPORARY, PROGRAMS, PROGRAMS + "/blocked", PROGRAMS + "/jar", BLOCKED, JobSubmission.fileOf("old"));
     private static final byte[] MANIFEST = TaskManifest.WIRE.encode(new TaskManifest(
             null,
             List.of(new TaskManifest.OutputFiles(
@@ -93,7 +96,16 @@ class UsersFilesTest {
     @Test
     void cleaningUpSkipsWhatCannotBeDeleted() {
         new ArtifactCleanup(store(FileStore.class), Set::of).remove(Long.MAX_VALUE);
-        assertEquals(List.of(PROGRAMS + "/jar", JobSubmission.fileOf("old")), deleted);
+        assertEquals(List.of(TEMPORARY, PROGRAMS + "/jar", JobSubmission.fileOf("old")), deleted);
+    }
+
+    @Test
+    void theTemporaryOutputsOfASilentClientAreKeptForADay() {
+        ArtifactCleanup cleanup = new ArtifactCleanup(store(FileStore.class), Set::of);
+        cleanup.remove(Duration.ofHours(23).toMillis());
+        assertFalse(deleted.contains(TEMPORARY));
+        cleanup.remove(Duration.ofHours(25).toMillis());
+        assertTrue(deleted.contains(TEMPORARY));
     }
 
     @Test

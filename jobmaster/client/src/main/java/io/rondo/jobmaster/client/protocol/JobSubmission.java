@@ -52,6 +52,9 @@ public record JobSubmission(
     /** Limit for a job's maps and for its reduces, since the master keeps each task in memory. */
     public static final int MAX_TASKS = 1_000_000;
 
+    /** Jobs with equal jars and equal values of this setting may share their classes, and so their static fields. */
+    public static final String SHARED_CLASSES = "rondo.shared-classes";
+
     /** The directory of all job files. */
     public static final String FILES = StorePath.ENGINE_DIRECTORY + "/jobs";
 
