@@ -61,7 +61,8 @@ public final class CheckedReader<K, V> implements RecordReader<K, V> {
     }
 
     private UnreadableInput unreadable(Throwable failure) {
-        String problem = "it is damaged or in another format (" + failure + ")";
+        String problem = "it is damaged or in another format ("
+                + failure.toString().lines().findFirst().orElse("") + ")";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnreadableInput known && known.getMessage().contains(slice.uri())) {
                 return known;

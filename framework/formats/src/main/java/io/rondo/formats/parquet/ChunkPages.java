@@ -23,6 +23,9 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 
 /** Reads the pages of one column of a row group, one at a time, so that row groups may be larger than the heap. */
 final class ChunkPages implements PageReader {
+    /** Old writers left the header of the dictionary out of a chunk's size (PARQUET-816). */
+    private static final int UNCOUNTED_BYTES = 100;
+
     private final ColumnChunkMetaData chunk;
     private final InputStream in;
     private final PageCodec codec;
@@ -32,7 +35,8 @@ final class ChunkPages implements PageReader {
 
     ChunkPages(InputFile file, ColumnChunkMetaData chunk) {
         this.chunk = chunk;
-        in = FileStreams.range(file, chunk.getStartingPos(), chunk.getStartingPos() + chunk.getTotalSize());
+        in = FileStreams.range(
+                file, chunk.getStartingPos(), chunk.getStartingPos() + chunk.getTotalSize() + UNCOUNTED_BYTES);
         codec = new PageCodec(chunk.getCodec());
         first = nextDataPage(); // a dictionary lies before it
     }

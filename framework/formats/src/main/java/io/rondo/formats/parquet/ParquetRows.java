@@ -17,6 +17,7 @@ import java.util.Map;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Util;
 import org.apache.parquet.format.converter.ParquetMetadataConverter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
@@ -82,8 +83,13 @@ final class ParquetRows<R> implements SliceReader<Long, R> {
                             : "it has no footer, so it is in another format, was cut short, or is still being written");
         }
         int length = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getInt();
-        return new ParquetMetadataConverter()
-                .fromParquetMetadata(Util.readFileMetaData(FileStreams.range(file, end - length, end)));
+        var footer = Util.readFileMetaData(FileStreams.range(file, end - length, end));
+        // The library fails at a logical type that is newer than it, even in a column that is not read.
+        footer.getSchema().stream()
+                .filter(column ->
+                        column.isSetLogicalType() && column.getLogicalType().getSetField() == null)
+                .forEach(SchemaElement::unsetLogicalType);
+        return new ParquetMetadataConverter().fromParquetMetadata(footer);
     }
 
     @Override
