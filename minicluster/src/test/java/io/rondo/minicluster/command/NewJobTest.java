@@ -118,8 +118,8 @@ class NewJobTest {
 
         succeed(project, "mvn -B -q dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=seen");
         String seen = Files.readString(project.resolve("seen"));
-        assertTrue(seen.matches("[^:]*/rondo-api-[^/:]*-authors\\.jar"), seen);
-        try (JarFile jar = new JarFile(seen)) {
+        assertTrue(seen.matches("[^:]*/rondo-api-[^/:]*-authors\\.jar:[^:]*/rondo-formats-[^/:]*\\.jar"), seen);
+        try (JarFile jar = new JarFile(seen.split(":")[0])) {
             assertEquals(
                     0,
                     jar.stream()
