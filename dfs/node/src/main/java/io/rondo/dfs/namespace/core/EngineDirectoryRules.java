@@ -36,8 +36,7 @@ final class EngineDirectoryRules {
 
     /** The engine counts as the owner of its directory and of those directly in it. */
     static InodeAttributes ofShared(InodeAttributes stored) {
-        return new InodeAttributes(
-                Principal.ENGINE, stored.group(), stored.mode(), stored.replication(), stored.chunkSize());
+        return stored.withOwner(Principal.ENGINE);
     }
 
     /** A replaced output is for its owner alone, since the directories that protected it are no longer above it. */

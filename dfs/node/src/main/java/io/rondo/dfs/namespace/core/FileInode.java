@@ -27,7 +27,7 @@ record FileInode(
     /**
      * The writer of an open file.
      *
-     * @param rights the file's attributes when it was opened. They say who may write it, whatever they are now
+     * @param rights the file's attributes when it was opened, with the user who opened it as the owner
      * @param seen when the writer opened the file, recorded a chunk or said that it is still there, whichever was last
      */
     record Writer(InodeAttributes rights, long seen) {}
@@ -121,9 +121,14 @@ record FileInode(
                 later);
     }
 
-    /** Opens the file for another writer, in place of the last. */
-    FileInode reopened(long time) {
-        return withWriter((generation() + 1) << 1 | 1, new Writer(attributes, time));
+    /**
+     * Opens the file for another writer, in place of the last.
+     *
+     * @param user null for the file's owner
+     */
+    FileInode reopened(long time, String user) {
+        InodeAttributes rights = user == null ? attributes : attributes.withOwner(user);
+        return withWriter((generation() + 1) << 1 | 1, new Writer(rights, time));
     }
 
     /** Notes a sign of the writer, if there is one. */

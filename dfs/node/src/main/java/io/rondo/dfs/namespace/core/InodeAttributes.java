@@ -12,4 +12,8 @@ record InodeAttributes(String owner, String group, int mode, int replication, lo
     static InodeAttributes directory(String owner) {
         return new InodeAttributes(owner, owner, DIRECTORY_MODE, 0, 0);
     }
+
+    InodeAttributes withOwner(String user) {
+        return user.equals(owner) ? this : new InodeAttributes(user, group, mode, replication, chunkSize);
+    }
 }

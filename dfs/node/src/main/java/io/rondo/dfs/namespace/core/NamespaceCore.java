@@ -250,6 +250,12 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     private CommandResult<NamespaceRecord, NamespaceEffect> answer(AsUser as, long now) {
         permissions.check(as.user(), as.request());
         CommandResult<NamespaceRecord, NamespaceEffect> result = handlers.handle(as.request(), now);
+        if (as.request() instanceof Append) {
+            return WriterRules.openedBy(as.user().user(), result);
+        }
+        if (result.reply() instanceof NamespaceReply.Sealed sealed) {
+            permissions.checkManifest(as.user(), sealed);
+        }
         return result.reply() instanceof NamespaceReply.Listing listing
                 ? CommandResult.reply(permissions.readable(as.user(), listing))
                 : result;

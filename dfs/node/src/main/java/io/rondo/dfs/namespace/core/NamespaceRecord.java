@@ -57,8 +57,11 @@ public sealed interface NamespaceRecord
             String request, String path, String owner, int replication, long chunkSize, long time, int mode, long first)
             implements NamespaceRecord {}
 
-    /** @param time 0 in records of earlier versions */
-    record GenerationOpened(String request, long inode, long time) implements NamespaceRecord {}
+    /**
+     * @param time 0 in records of earlier versions
+     * @param user who has opened the file; null for the engine, and in records of earlier versions
+     */
+    record GenerationOpened(String request, long inode, long time, String user) implements NamespaceRecord {}
 
     /**
      * @param nextSnapshot the id of the next snapshot, since earlier ones do not contain these chunks; 0 if there are

@@ -261,7 +261,7 @@ final class NamespaceState {
 
     private void openForAppend(GenerationOpened opened) {
         FileInode before = tree.file(opened.inode());
-        FileInode file = before.reopened(opened.time() == 0 ? before.modified() : opened.time());
+        FileInode file = before.reopened(opened.time() == 0 ? before.modified() : opened.time(), opened.user());
         tree.replace(file);
         retryCache.put(opened.request(), new CachedReply.Opened(file.number(), file.generation()));
     }

@@ -194,7 +194,7 @@ final class Permissions {
     }
 
     /**
-     * An open file may be written by those who could open it, and by its owner, whatever its mode is and was. Nobody
+     * An open file may be written by the user who has opened it, and by those who could open it now. Nobody
      * can write a file that is closed or gone, so these requests are refused when they are decided, or get the reply
      * that they got before. But the refusal names the file, so it is only for those who may know of it.
      */
@@ -206,10 +206,8 @@ final class Permissions {
             resolve(user, tree.path(inode));
             return;
         }
-        InodeAttributes rights = file.writer().rights();
-        boolean owner = rights.owner().equals(user.user());
-        if (!owner && (user.granted(rights.owner(), rights.group(), rights.mode()) & WRITE) == 0) {
-            throw denied(user, resolve(user, tree.path(inode)).last(), WRITE);
+        if (!file.writer().rights().owner().equals(user.user())) {
+            write(user, tree.path(inode));
         }
     }
 
@@ -442,6 +440,20 @@ final class Permissions {
                 .map(file -> mayRead(user, file.status()) ? file : new NamespaceReply.File(file.status(), List.of()))
                 .toList();
         return new NamespaceReply.Listing(entries, listing.more(), listing.version());
+    }
+
+    /**
+     * A manifest names all files of a sealed directory, so it is only for those who may list them. For others the
+     * directory is unsealed, which is impossible in a snapshot.
+     */
+    void checkManifest(UserIdentity user, NamespaceReply.Sealed sealed) {
+        if (!mayRead(user, sealed.directory())) {
+            Step directory = resolve(user, sealed.directory().path()).last();
+            if (directory.place().names().contains(NamespaceTree.SNAPSHOTS)) {
+                throw denied(user, directory, READ);
+            }
+            throw new NeedsUnsealing((SealedDirectory) directory.inode());
+        }
     }
 
     private boolean mayRead(UserIdentity user, PathStatus file) {

@@ -53,8 +53,20 @@ final class WriterRules {
             return CommandResult.reply(before.get());
         }
         FileInode file = file(append.path());
-        NamespaceReply reply = FileReplies.of(file.reopened(now), path.toString());
-        return CommandResult.of(List.of(new GenerationOpened(append.request(), file.number(), now)), List.of(), reply);
+        NamespaceReply reply = FileReplies.of(file.reopened(now, null), path.toString());
+        return CommandResult.of(
+                List.of(new GenerationOpened(append.request(), file.number(), now, null)), List.of(), reply);
+    }
+
+    /** Notes in the result of {@link #append} who has opened the file. */
+    static CommandResult<NamespaceRecord, NamespaceEffect> openedBy(
+            String user, CommandResult<NamespaceRecord, NamespaceEffect> result) {
+        List<NamespaceRecord> records = result.records().stream()
+                .map(record -> record instanceof GenerationOpened opened
+                        ? new GenerationOpened(opened.request(), opened.inode(), opened.time(), user)
+                        : record)
+                .toList();
+        return CommandResult.of(records, result.effects(), result.reply());
     }
 
     CommandResult<NamespaceRecord, NamespaceEffect> keepOpen(NamespaceRequest.KeepOpen keep, long now) {

@@ -378,4 +378,37 @@ class PermissionsTest {
         refused(BOB, delete("/home/ann/out"));
         as(ANN, delete("/home/ann/out"));
     }
+
+    @Test
+    void anOpenFileInAClosedDirectoryIsNotWrittenByItsNumber() {
+        as(ANN, mode("/home/ann", 0700));
+        as(ANN, create("/home/ann/f", ANN, 0666));
+        long inode = status("/home/ann/f").inode();
+
+        refused(EVE, addChunk(inode, 1, 0));
+        refused(EVE, new NamespaceRequest.GetWriteToken("i" + inode));
+        as(ANN, addChunk(inode, 1, 0));
+    }
+
+    @Test
+    void theManifestOfAnOutputIsOnlyForThoseWhoMayListIt() {
+        core.apply(
+                new NamespaceRecord.Reserved("j", List.of(new NamespaceRequest.Target("/home/ann/out", false)), "ann"));
+        core.apply(new NamespaceRecord.Prepared("j", "/home/ann/out", List.of(), 0, 0));
+        core.apply(new NamespaceRecord.Published("j", 5, 0, 0));
+        as(ANN, mode("/home/ann/out", 0711));
+        as(ANN, new NamespaceRequest.TakeSnapshot(next(), "/home/ann", "s"));
+
+        for (NamespaceRequest request : List.of(
+                new NamespaceRequest.Stat("/home/ann/out/any"),
+                new NamespaceRequest.Open("/home/ann/out/any"),
+                new NamespaceRequest.ListDirectory("/home/ann/out/any", "", false),
+                new NamespaceRequest.OpenInode(status("/home/ann/out").inode(), "any"))) {
+            assertTrue(as(ANN, request) instanceof NamespaceReply.Sealed);
+            Object reply =
+                    core.decide(new NamespaceRequest.AsUser(EVE, request), 9).reply();
+            assertEquals("being-unsealed", ((RondoException) reply).code());
+        }
+        refused(EVE, new NamespaceRequest.Stat("/home/ann/.snapshot/s/out/any"));
+    }
 }
