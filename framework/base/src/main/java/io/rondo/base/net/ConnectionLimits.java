@@ -56,7 +56,10 @@ public final class ConnectionLimits implements AutoCloseable {
                 RepeatedTask.loggingFailures(this::checkAll), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Registers a new connection. */
+    /**
+     * Registers a new connection. An earlier one from the same address and port is closed: it may be alive at another
+     * address of this host, and could no longer be checked.
+     */
     public void accepted(InetSocketAddress remote, AutoCloseable socket) {
         long deadline = clock.nanos() + AUTHENTICATION_TIME.toNanos();
         Connection connection = new Connection(remote, remote.getAddress().getHostAddress(), socket, () -> {
@@ -65,10 +68,12 @@ public final class ConnectionLimits implements AutoCloseable {
             }
         });
         Optional<Connection> excess;
+        Optional<Connection> earlier;
         synchronized (this) {
-            closed(remote);
+            earlier = unauthenticated.remove(remote).or(() -> authenticated.remove(remote));
             excess = unauthenticated.add(connection);
         }
+        earlier.ifPresent(ConnectionLimits::closeSocket);
         excess.ifPresent(oldest -> end(oldest, "There are too many unauthenticated connections."));
     }
 
@@ -92,10 +97,14 @@ public final class ConnectionLimits implements AutoCloseable {
         return authenticated.byRemote.size() >= authenticated.max;
     }
 
-    /** Forgets a connection. Idempotent. */
-    public synchronized void closed(SocketAddress remote) {
-        unauthenticated.remove(remote);
-        authenticated.remove(remote);
+    /** Forgets a connection, but not a later one from its address and port. Idempotent. */
+    public synchronized void closed(SocketAddress remote, AutoCloseable socket) {
+        for (Pool pool : List.of(unauthenticated, authenticated)) {
+            Connection known = pool.byRemote.get(remote);
+            if (known != null && known.socket().equals(socket)) {
+                pool.remove(remote);
+            }
+        }
     }
 
     /** Closes an authenticated connection that has broken another limit. */
@@ -132,6 +141,10 @@ public final class ConnectionLimits implements AutoCloseable {
 
     private static void end(Connection connection, String why) {
         RefusalLog.refused(connection.remote() + ": " + why);
+        closeSocket(connection);
+    }
+
+    private static void closeSocket(Connection connection) {
         try (Closer closer = new Closer()) {
             closer.add(connection.socket()); // a failure to close is only logged
         }

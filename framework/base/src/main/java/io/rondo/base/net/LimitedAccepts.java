@@ -33,8 +33,9 @@ public final class LimitedAccepts extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             InetSocketAddress remote = (InetSocketAddress) context.channel().remoteAddress();
-            limits.accepted(remote, context::close);
-            context.channel().closeFuture().addListener(closed -> limits.closed(remote));
+            AutoCloseable socket = context::close;
+            limits.accepted(remote, socket);
+            context.channel().closeFuture().addListener(closed -> limits.closed(remote, socket));
             context.fireChannelActive();
         }
     }

@@ -53,7 +53,7 @@ final class TcpBulkServer implements BulkServer {
     private final Set<SocketLink> open = ConcurrentHashMap.newKeySet();
 
     /** Connections that wait for their next request, the longest first. */
-    private final Map<SocketAddress, FrameChannel> idle = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<SocketLink, SocketAddress> idle = Collections.synchronizedMap(new LinkedHashMap<>());
 
     private final DaemonThreads threads = new DaemonThreads("bulk");
 
@@ -100,9 +100,9 @@ final class TcpBulkServer implements BulkServer {
             InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
             SocketLink socket = connection.add(new SocketLink(channel));
             connection.add(() -> {
-                idle.remove(remote);
+                idle.remove(socket);
                 open.remove(socket);
-                limits.closed(remote);
+                limits.closed(remote, socket);
             });
             open.add(socket);
             limits.accepted(remote, socket);
@@ -116,10 +116,10 @@ final class TcpBulkServer implements BulkServer {
     /** Its client opens a new connection when it needs one. */
     private void closeOldestIdle() throws IOException {
         synchronized (idle) {
-            Optional<SocketAddress> oldest = idle.keySet().stream().findFirst();
+            Optional<SocketLink> oldest = idle.keySet().stream().findFirst();
             if (oldest.isPresent()) {
-                limits.closed(oldest.get());
-                idle.remove(oldest.get()).close();
+                limits.closed(idle.remove(oldest.get()), oldest.get());
+                oldest.get().close();
             }
         }
     }
@@ -147,7 +147,7 @@ final class TcpBulkServer implements BulkServer {
                 }
                 throw e;
             }
-            serveRequests(handlerFor(FeatureLevels.parse(hello[hello.length - 1])), caller, peer, remote);
+            serveRequests(handlerFor(FeatureLevels.parse(hello[hello.length - 1])), caller, peer, socket, remote);
         } catch (EOFException e) {
             LOG.trace("a peer has disconnected", e);
         } catch (IOException | RuntimeException e) {
@@ -155,11 +155,12 @@ final class TcpBulkServer implements BulkServer {
         }
     }
 
-    private void serveRequests(BulkHandler handler, Caller caller, FrameChannel peer, SocketAddress remote)
+    private void serveRequests(
+            BulkHandler handler, Caller caller, FrameChannel peer, SocketLink socket, SocketAddress remote)
             throws IOException {
         while (true) {
             BulkFrames.Frame request = peer.read(BulkFrames.MAX_CONTROL);
-            idle.remove(remote);
+            idle.remove(socket);
             if (request.kind() == BulkFrames.READ) {
                 read(handler, request.copy(), caller, peer);
             } else if (request.kind() == BulkFrames.WRITE) {
@@ -170,7 +171,7 @@ final class TcpBulkServer implements BulkServer {
                 throw new IOException("a frame of kind " + request.kind() + " where a request belongs");
             }
             peer.releaseBuffers();
-            idle.put(remote, peer);
+            idle.put(socket, remote);
         }
     }
 

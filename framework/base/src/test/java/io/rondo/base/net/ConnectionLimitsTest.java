@@ -7,6 +7,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.SteppedClock;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,5 +74,24 @@ class ConnectionLimitsTest {
         });
         limits.checkAll();
         assertEquals(List.of(revoked), closed);
+    }
+
+    @Test
+    void neitherOfTwoConnectionsFromOnePortEscapesARevocation() {
+        InetSocketAddress remote = new InetSocketAddress("127.0.0.2", 1);
+        List<String> ended = new ArrayList<>();
+        AutoCloseable first = () -> ended.add("first");
+        Runnable revoked = () -> {
+            throw RondoException.user(ErrorCode.NOT_AUTHENTICATED, "revoked");
+        };
+        limits.accepted(remote, first);
+        limits.authenticated(remote, "eve", revoked);
+        limits.accepted(remote, () -> ended.add("second"));
+        limits.authenticated(remote, "eve", revoked);
+        limits.closed(remote, first);
+
+        limits.checkAll();
+
+        assertEquals(List.of("first", "second"), ended);
     }
 }
