@@ -35,9 +35,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,14 +55,17 @@ public final class HttpListener implements AutoCloseable {
     /** Each admitted request has a thread. */
     private static final int MAX_ADMITTED = 100;
 
+    /** A thread outlasts its connection while it waits for the store, so threads have a limit of their own. */
+    static final int MAX_THREADS_PER_ACCOUNT = 150;
+
     private static final int MAX_LINE = 16 << 10;
     private static final int MAX_HEADERS = 50;
     private static final long WRITE_SECONDS = 60;
 
     private final EventLoops loops = new EventLoops();
     private final ConnectionLimits limits = new ConnectionLimits(MAX_ADMITTED, Clock.SYSTEM);
-    private final ExecutorService threads = new ThreadPoolExecutor(
-            0, 2 * MAX_ADMITTED, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), new DaemonThreads("http"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("http"));
+    private final Map<String, Semaphore> threadsByAccount = new ConcurrentHashMap<>();
     private final Function<Request, Admission> admit;
     private final int port;
 
@@ -142,8 +147,7 @@ public final class HttpListener implements AutoCloseable {
                                     HttpReply.text(400, "text/plain", "The request is malformed or too large.\n"))
                             : admit.apply(parsed(request, channel));
             if (admission instanceof Admission.Admitted admitted) {
-                limits.authenticated(channel.remoteAddress(), admitted.account(), admitted.check());
-                threads.execute(() -> send(admitted.reply(), body, channel));
+                serve(admitted, body, channel);
             } else {
                 send(((Admission.Immediate) admission)::reply, body, channel);
             }
@@ -154,6 +158,22 @@ public final class HttpListener implements AutoCloseable {
             LOG.debug("a connection was closed: {}", failure.toString());
             context.close();
         }
+    }
+
+    private void serve(Admission.Admitted admitted, boolean body, Channel channel) {
+        Semaphore free =
+                threadsByAccount.computeIfAbsent(admitted.account(), any -> new Semaphore(MAX_THREADS_PER_ACCOUNT));
+        if (!free.tryAcquire()) {
+            send(() -> HttpReply.text(429, "text/plain", "Too many of your requests are unanswered.\n"), body, channel);
+            return;
+        }
+        limits.authenticated(channel.remoteAddress(), admitted.account(), admitted.check());
+        CompletableFuture.completedFuture(channel)
+                .thenRunAsync(() -> send(admitted.reply(), body, channel), threads)
+                .whenComplete((sent, failure) -> {
+                    free.release();
+                    channel.close(); // also if no thread could be started
+                });
     }
 
     private static Request parsed(HttpRequest request, Channel channel) {
