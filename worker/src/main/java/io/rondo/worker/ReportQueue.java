@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,14 +38,14 @@ final class ReportQueue {
     private static final int MAX_TRIES = 10;
 
     private static final long PAUSE_MILLIS = 200;
-    private static final int MAX_BACKLOG = 1_000;
+    private static final int MAX_BACKLOG_OF_JOB = 200;
 
     private final String worker;
     private final JobMasterClient master;
     private final Set<AttemptId> running;
     private final LinkedBlockingQueue<Report> queue = new LinkedBlockingQueue<>();
-    /** The number of reports that the sending thread has taken and not yet delivered. */
-    private volatile int backlog;
+    /** The reports that the sending thread has taken and not yet delivered. */
+    private volatile List<Report> backlog = List.of();
 
     // The fields below belong to the sending thread.
 
@@ -62,25 +63,32 @@ final class ReportQueue {
     }
 
     /**
-     * Drops progress and failed fetches while many reports wait: attempts repeat them, and a job can send any number.
+     * Drops progress and failed fetches while many reports of their job wait: attempts repeat them, and a job can send
+     * any number.
      */
     void add(Report report) {
         boolean repeated = report instanceof Report.Progress || report instanceof Report.FetchFailed;
-        if (!repeated || queue.size() + backlog < MAX_BACKLOG) {
+        if (!repeated || backlogOf(report.attempt().job()) < MAX_BACKLOG_OF_JOB) {
             queue.add(report);
         }
+    }
+
+    private long backlogOf(String job) {
+        return Stream.concat(queue.stream(), backlog.stream())
+                .filter(report -> report.attempt().job().equals(job))
+                .count();
     }
 
     /** Sends until the thread is interrupted. */
     void send() {
         try {
             while (true) {
-                backlog = waiting.size();
+                backlog = List.copyOf(waiting);
                 if (waiting.isEmpty()) {
                     waiting.add(queue.take());
                 }
                 queue.drainTo(waiting);
-                backlog = waiting.size();
+                backlog = List.copyOf(waiting);
                 // The master ignores reports of cancelled attempts.
                 waiting.removeIf(
                         report -> !(report instanceof Report.MapOutputAccepted) && !running.contains(report.attempt()));

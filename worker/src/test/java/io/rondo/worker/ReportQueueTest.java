@@ -16,6 +16,8 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Acknowledged;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Reports;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,7 +73,7 @@ class ReportQueueTest {
     @Test
     void manyLargeReportsAreSplitIntoMessagesThatTheMasterAccepts() throws InterruptedException {
         ReportQueue queue = queue(reports -> Wire.of(Reports.class).encode(reports).length > 2 << 20);
-        List<Report> reports = new java.util.ArrayList<>();
+        List<Report> reports = new ArrayList<>();
         for (int task = 0; task < 300; task++) {
             reports.add(new Report.Failed(id(task), ErrorKind.USER, "odd", "odd", "", "l".repeat(30_000)));
         }
@@ -97,5 +99,21 @@ class ReportQueueTest {
         assertEquals(poison, told.attempt());
         assertEquals("report-refused", told.code());
         assertTrue(told.message().endsWith("it does not fit"), told.message());
+    }
+
+    @Test
+    void aJobThatFloodsTheWorkerWithReportsLosesOnlyItsOwn() throws InterruptedException {
+        List<Report> reports = new ArrayList<>(Collections.nCopies(5_000, new Report.Progress(id(0), 0, Map.of())));
+        Report ofOtherJob = new Report.Progress(new AttemptId("j1-2", StageKind.MAP.stage(), 0, 0), 0, Map.of());
+        reports.addAll(List.of(ofOtherJob, new Report.MapDone(id(0), 0, Map.of())));
+
+        send(queue(any -> false), reports);
+
+        List<Report> interim = new ArrayList<>();
+        for (Report report = heard.take(); !report.isEnd(); report = heard.take()) {
+            interim.add(report);
+        }
+        assertTrue(interim.contains(ofOtherJob));
+        assertTrue(interim.size() < 1_000);
     }
 }
