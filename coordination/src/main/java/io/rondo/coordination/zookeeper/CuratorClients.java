@@ -198,7 +198,10 @@ final class CuratorClients {
                     "There is no ZooKeeper at " + address
                             + settings.tls()
                                     .map(bundle -> " that accepts the certificate " + bundle.key())
-                                    .orElse("") + ".",
+                                    .orElse("") + "."
+                            + ZooKeeperTls.whyRefused(address, settings.tls())
+                                    .map(why -> " " + why)
+                                    .orElse(""),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

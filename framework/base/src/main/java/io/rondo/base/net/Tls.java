@@ -17,6 +17,8 @@ import io.rondo.base.security.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -24,13 +26,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 
 /**
  * TLS 1.3 with a certificate on both sides, by Netty. It uses BoringSSL if that is on the class path, else the JDK's
@@ -108,6 +113,29 @@ public final class Tls {
         }
     }
 
+    /**
+     * Tries a handshake, to explain why a library that hides the reason cannot connect. Empty if the server is
+     * unreachable or both sides accept each other.
+     */
+    public static Optional<RondoException> refusalAt(Address server, Certificates.Version own) {
+        try (Socket plain = new Socket()) {
+            plain.connect(new InetSocketAddress(server.host(), server.port()), PROBE_MILLIS);
+            plain.setSoTimeout(PROBE_MILLIS);
+            SSLContext context = SSLContext.getInstance(PROTOCOL);
+            context.init(
+                    own.keys().getKeyManagers(), new TrustManager[] {own.trust().validator()}, null);
+            SSLSocket socket =
+                    (SSLSocket) context.getSocketFactory().createSocket(plain, server.host(), server.port(), true);
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            socket.setSSLParameters(parameters);
+            socket.getInputStream().read(); // in TLS 1.3 the server's refusal comes after the handshake
+            return Optional.empty();
+        } catch (GeneralSecurityException | IOException e) {
+            return refusal(e, server.toString());
+        }
+    }
+
     /** The certificates that the peer has shown; empty if there are none. */
     public static List<X509Certificate> peerChain(SSLSession session) {
         try {
@@ -127,7 +155,10 @@ public final class Tls {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String text = String.valueOf(cause.getMessage());
             String why = null;
-            if (cause instanceof CertificateException) {
+            if (cause.getCause() instanceof CertPathBuilderException) {
+                why = "The server at " + peer
+                        + " is not trusted. Its certificate is from another authority than this bundle's.";
+            } else if (cause instanceof CertificateException) {
                 why = "The server at " + peer + " is not trusted. " + text;
             } else if (cause instanceof NotSslRecordException) {
                 why = "The server at " + peer
