@@ -186,4 +186,22 @@ abstract class TlsContract {
                 client(PeerRole.CLIENT, issuedBy(PeerRole.MASTER, new Principal(PeerRole.CLIENT, "ann"), YEAR)),
                 server);
     }
+
+    @Test
+    void aTasksCertificateIsRevokedWithThatOfItsSubmitter() throws Exception {
+        Path ann = authority.renew(Holder.person("ann"), YEAR);
+        String serial = CertifiedKey.parse(Files.readString(ann.resolve("client.pem")))
+                .certificate()
+                .getSerialNumber()
+                .toString(16);
+        Secrets task = issuedBy(PeerRole.MASTER, new Principal(PeerRole.TASK, "ann", "j1-1", serial), YEAR);
+        assertEquals("hello", client(PeerRole.TASK, task).send(server, "hello"));
+
+        authority.revoke("ann");
+        host.certificates(PeerRole.STORAGE)
+                .orElseThrow()
+                .offerRevocations(Files.readString(directory.resolve("ours").resolve(Bundle.REVOKED)));
+
+        assertRefused("job's submitter", client(PeerRole.TASK, task), server);
+    }
 }

@@ -38,13 +38,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,8 +69,7 @@ final class AccessTable implements AutoCloseable {
     private final NamespaceClient owner;
     private long inode;
 
-    private record Actor(
-            String title, Optional<CertifiedKey> key, RpcNetwork rpc, BulkNetwork bulk, Optional<Bundle> zooKeeper) {}
+    private record Actor(String title, Optional<CertifiedKey> key, RpcNetwork rpc, BulkNetwork bulk, Secrets secrets) {}
 
     private interface Attempt {
         void by(Actor actor) throws Exception;
@@ -95,7 +98,7 @@ final class AccessTable implements AutoCloseable {
                 secrets.certificates(role).map(own -> own.current().own()),
                 closer.add(new GrpcNetwork(role, secrets)),
                 closer.add(new TcpBulkNetwork(role, secrets)),
-                secrets.zooKeeperBundle()));
+                secrets));
     }
 
     /** Returns the table as Markdown. Ann's job is killed in the end. */
@@ -134,16 +137,7 @@ final class AccessTable implements AutoCloseable {
                 assertTrue(reply.startsWith("HTTP/1.1 200"), reply);
             });
         }
-        Address zooKeeper = cluster.ports().get("zookeeper-0");
-        row(
-                "ZooKeeper: a connection, so any path",
-                actor -> refusedIf(!RawTls.ask(
-                                zooKeeper,
-                                actor.zooKeeper().isPresent()
-                                        ? RawTls.key(actor.zooKeeper().get().key())
-                                        : actor.key(),
-                                "srvr")
-                        .contains("Zookeeper version")));
+        zooKeeperRows();
         for (RpcMethod<?, ?> method : methods()) {
             row(
                     method.name(),
@@ -154,6 +148,33 @@ final class AccessTable implements AutoCloseable {
                             sample(method.request(), "")));
         }
         return table.toString();
+    }
+
+    /** All callers show ZooKeeper's secret, as if it had leaked. */
+    private void zooKeeperRows() throws Exception {
+        Address server = cluster.ports().get("zookeeper-0");
+        byte[] secret = Secrets.load(cluster.bundle("master-0")).zooKeeper();
+        String source = Files.readString(
+                Path.of("../coordination/src/main/java/io/rondo/coordination/zookeeper/ZooKeeperPaths.java"));
+        Set<String> paths = new TreeSet<>(Set.of("/", "/zookeeper", "/rondo"));
+        Pattern.compile("ROOT \\+ \"(/\\w+)")
+                .matcher(source)
+                .results()
+                .forEach(name -> paths.add("/rondo" + name.group(1)));
+        for (String path : paths) {
+            row("ZooKeeper: " + path, actor -> useZooKeeper(actor, server, path, secret));
+        }
+        for (String path : List.of("/", "/rondo")) {
+            row("ZooKeeper: " + path + ", no secret", actor -> useZooKeeper(actor, server, path, new byte[0]));
+        }
+    }
+
+    private static void useZooKeeper(Actor actor, Address server, String path, byte[] secret) throws Exception {
+        Optional<Bundle> bundle = actor.secrets().zooKeeperBundle();
+        try (RawZooKeeper session = new RawZooKeeper(
+                server, bundle.isPresent() ? RawTls.key(bundle.get().key()) : actor.key())) {
+            refusedIf(!session.mayUse(path, secret));
+        }
     }
 
     private void bulkRows(Address leader) throws Exception {

@@ -18,6 +18,8 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
+import io.rondo.base.security.Bundle;
+import io.rondo.base.security.Certificates;
 import io.rondo.base.security.CertifiedKey;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.transfer.BulkClient;
@@ -27,6 +29,7 @@ import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.base.wire.Wire;
 import io.rondo.client.Rondo;
 import io.rondo.client.Stored;
+import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.model.ChunkId;
@@ -200,7 +203,7 @@ class SecureClusterTest {
     }
 
     @Test
-    void aWorkerServesNoLinkInThePlaceOfAMapOutput() throws Exception {
+    void aWorkerServesNoLinkOrPipeInThePlaceOfAMapOutput() throws Exception {
         String job = startWaitingJob("eve");
         AttemptId map = cluster.jobs("eve").show(job).attempts().stream()
                 .map(attempt -> attempt.attempt())
@@ -212,11 +215,13 @@ class SecureClusterTest {
                 scratch(job).resolve(map.name()), cluster.workerHome().resolve("secrets/worker.pem"));
         try (BulkNetwork task = new TcpBulkNetwork(PeerRole.TASK, cluster.ofTask(job))) {
             BulkClient worker = task.client(cluster.shufflePort());
-            assertTrue(assertThrows(
-                            RondoException.class,
-                            () -> worker.read(ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadOutput(map))))
-                    .getMessage()
-                    .contains("no regular file"));
+            Executable fetch = () -> worker.read(ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadOutput(map)));
+            assertTrue(assertThrows(RondoException.class, fetch).getMessage().contains("no regular file"));
+
+            Files.delete(scratch(job).resolve(map.name()));
+            SecureCluster.run(
+                    "mkfifo", "-m", "666", scratch(job).resolve(map.name()).toString());
+            assertTrue(assertThrows(RondoException.class, fetch).getMessage().contains("no regular file"));
         } finally {
             kill(job);
         }
@@ -402,8 +407,35 @@ class SecureClusterTest {
     }
 
     @Test
+    void aDaemonCanFindOutWhyItDoesNotGetToZooKeeper() throws Exception {
+        Certificates foreign = Certificates.load(Bundle.of(cluster.bundle("master-0"), PeerRole.MASTER));
+
+        String why = Tls.refusalAt(cluster.ports().get("zookeeper-0"), foreign.current())
+                .orElseThrow()
+                .getMessage();
+
+        assertTrue(why.contains("another authority"), why);
+    }
+
+    @Test
+    void aJobThatBlocksItsPipeHoldsUpNoOtherAndIsKilled() throws Exception {
+        String job = cluster.jobs("eve").submit(cluster.prepare("eve", PipeBlockingJob.class, "rondo:/eve/blocked"));
+        until("the pipe is full", () -> {
+            assertNull(cluster.jobs("eve").show(job).status().failure());
+            return Files.exists(scratch(job).resolve("note"));
+        });
+
+        assertAnnsJobWorks();
+        kill(job);
+
+        until("its files go", () -> !Files.exists(scratch(job)));
+    }
+
+    @Test
     void aRevocationReachesAllDaemonsAndEndsConnectionsAndTokens() throws Exception {
         cluster.addPerson("bob");
+        String job = startWaitingJob("bob");
+        Secrets stolenFromJob = cluster.ofTask(job);
         Optional<CertifiedKey> key = RawTls.key(cluster.bundle("bob").resolve("client.pem"));
         String token = RawTls.get(cluster.web, key, "/webhdfs/v1/?op=GETDELEGATIONTOKEN")
                 .replaceFirst("(?s).*urlString\":\"([^\"]+).*", "$1");
@@ -427,6 +459,13 @@ class SecureClusterTest {
         assertTrue(assertThrows(RondoException.class, () -> cluster.jobs("bob").list(1))
                 .getMessage()
                 .contains("was revoked"));
+        assertEquals(
+                JobState.KILLED, cluster.jobs("admin").await(job, status -> {}).state());
+        try (RpcNetwork task = new GrpcNetwork(PeerRole.TASK, stolenFromJob)) {
+            Executable call = () -> task.client(cluster.master())
+                    .await(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), SecureCluster.TIMEOUT);
+            assertTrue(assertThrows(RondoException.class, call).getMessage().contains("was revoked"));
+        }
         assertAudited("user:bob.*action:VisitWithToken,targets:./webhdfs/v1/bob/diary.,result:ok");
         assertAudited("user:bob.*action:(jobmaster|cluster)/.*result:not-authenticated");
     }
@@ -468,7 +507,10 @@ class SecureClusterTest {
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
-    void bothAuthoritiesAreReplacedWhileAllDaemonsRun() throws Exception {
+    void bothAuthoritiesAreReplacedWhileAllDaemonsAndAJobRun() throws Exception {
+        String job = cluster.jobs("ann")
+                .submit(cluster.prepare("ann", ShellJob.class, "mkfifo note; cat note", "rondo:/ann/lasting"));
+        until("the job's script runs", () -> Files.exists(scratch(job).resolve("note")));
         Optional<CertifiedKey> old = RawTls.key(cluster.bundle("master-0").resolve("zookeeper.pem"));
         for (ReplacementStep step : ReplacementStep.values()) {
             cluster.secrets("replace", "zookeeper");
@@ -483,6 +525,10 @@ class SecureClusterTest {
                 "ZooKeeper refuses the old authority",
                 () -> RawTls.ask(zooKeeper, old, "srvr").startsWith("failed"));
         work("with new authorities");
+        Files.writeString(scratch(job).resolve("note"), "go on");
+        assertEquals(
+                JobState.SUCCEEDED, cluster.jobs("ann").await(job, status -> {}).state());
+        assertEquals("go on\n", text(cluster.store("ann"), "/ann/lasting/part-r-00000"));
     }
 
     private static boolean allPortsHaveNewIssuers() throws Exception {

@@ -39,6 +39,7 @@ final class JobProcess {
     private final MessagePipe<ToChild, FromChild> pipe;
     private final ToChild.Begin begin;
     private final ParentMapOutputs outputs;
+    private final Secrets secrets;
     private final FileStore store;
     private final Attempts attempts;
     private final Path directory;
@@ -63,7 +64,7 @@ final class JobProcess {
         Path scratch = Path.of(begin.scratch());
         this.directory = scratch.resolve(begin.job());
         List<Address> cluster = begin.cluster().stream().map(Address::parse).toList();
-        Secrets secrets = begin.certificate()
+        this.secrets = begin.certificate()
                 .map(Secrets::of)
                 .orElseGet(
                         () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
@@ -103,6 +104,8 @@ final class JobProcess {
             }
         } else if (message instanceof ToChild.Found found) {
             outputs.found(found);
+        } else if (message instanceof ToChild.Renew renew) {
+            secrets.certificates(PeerRole.TASK).orElseThrow().replace(renew.certificate());
         }
     }
 

@@ -6,6 +6,8 @@ import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,11 @@ final class ParentMapOutputs implements MapOutputRegistry {
 
     @Override
     public void add(AttemptId map, MapOutput output) {
+        try { // the worker may be another user, and opens it for writing; the job's directory keeps others out
+            Files.setPosixFilePermissions(output.file(), PosixFilePermissions.fromString("rw-rw-rw-"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         write(new FromChild.Retain(map, MapOutputFile.of(output)));
     }
 

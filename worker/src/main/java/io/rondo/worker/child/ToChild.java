@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
-public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Run, ToChild.Cancel {
+public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew {
     /**
      * The first message. The token travels only here, since other users can read the arguments and the environment of a
      * process.
@@ -39,6 +39,9 @@ public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Ru
     record Run(Assignment assignment) implements ToChild {}
 
     record Cancel(AttemptId attempt) implements ToChild {}
+
+    /** Replaces the certificate that came with {@link Begin}. */
+    record Renew(Bundle.Text certificate) implements ToChild {}
 
     /** The answer to {@link FromChild.Find}. */
     record Found(long request, Optional<MapOutputFile> output) implements ToChild {}

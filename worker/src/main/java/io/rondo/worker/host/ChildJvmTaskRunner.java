@@ -1,8 +1,10 @@
 package io.rondo.worker.host;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Bundle;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -13,12 +15,15 @@ import io.rondo.worker.child.ToChild;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the attempts of each job in a process of its own, which is kept for later attempts of the job. Code that exits,
@@ -28,6 +33,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     /** The part of a task's heap for the engine's tables, segments and buffers. */
     private static final double ENGINE_SHARE = 0.4;
 
+    private static final long RENEWAL_CHECK_SECONDS = 2;
+    private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
+
     private final TaskProcesses processes;
     private final String worker;
     private final Path scratch;
@@ -36,9 +44,10 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private final MapOutputRegistry outputs;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-kill"));
-    private final Map<String, ChildProcess> byJob = new HashMap<>();
-    private final UnaryOperator<String> certifier;
-    private final LoadOnceCache<String> certificates = new LoadOnceCache<>();
+    private final Map<String, ChildProcess> byJob = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService renewals =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-certificates"));
+    private final Optional<JobCertificates> certificates;
     private boolean closed;
 
     /**
@@ -53,13 +62,21 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             int slots,
             MapOutputRegistry outputs,
             UnaryOperator<String> certifier) {
-        this.certifier = certifier;
+        this.certificates =
+                processes.secrets().certificates(PeerRole.WORKER).map(own -> new JobCertificates(own, certifier));
         this.processes = processes;
         this.worker = worker;
         this.scratch = scratch;
         this.memoryBytes = Math.min(memoryBytes, (long) (processes.heapBytes() * ENGINE_SHARE));
         this.slots = slots;
         this.outputs = outputs;
+        if (certificates.isPresent()) {
+            renewals.scheduleWithFixedDelay(
+                    RepeatedTask.loggingFailures(() -> byJob.forEach(this::renew)),
+                    RENEWAL_CHECK_SECONDS,
+                    RENEWAL_CHECK_SECONDS,
+                    TimeUnit.SECONDS);
+        }
     }
 
     @Override
@@ -80,12 +97,18 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     }
 
     private Optional<Bundle.Text> bundle(String job) {
-        return processes
-                .secrets()
-                .certificates(PeerRole.WORKER)
-                .map(own -> own.current().text())
-                .map(own -> new Bundle.Text(
-                        certificates.get(job, () -> certifier.apply(job)), own.authorities(), own.revocations()));
+        return certificates.map(all -> all.of(job));
+    }
+
+    private void renew(String job, ChildProcess process) {
+        try {
+            bundle(job).ifPresent(process::renew);
+        } catch (RondoException e) {
+            LOG.debug("{} keeps its certificate until the next try: {}", job, e.getMessage());
+        }
+        if (!byJob.containsKey(job)) { // it has ended meanwhile
+            certificates.ifPresent(all -> all.forget(job));
+        }
     }
 
     private synchronized ChildProcess process(
@@ -95,7 +118,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         }
         String job = attempt.id().job();
         if (attempt.cancelled()) { // its job may be forgotten, and then nothing would end a new process
-            certificates.remove(job, pem -> {});
+            certificates.ifPresent(all -> all.forget(job));
             throw new IOException("the attempt was cancelled");
         }
         ChildProcess known = byJob.get(job);
@@ -132,11 +155,11 @@ public final class ChildJvmTaskRunner implements TaskRunner {
 
     @Override
     public void forget(String job) throws IOException {
-        certificates.remove(job, pem -> {});
         ChildProcess process;
         synchronized (this) {
             process = byJob.remove(job);
         }
+        certificates.ifPresent(all -> all.forget(job));
         if (process != null) {
             process.close();
         }
@@ -152,5 +175,6 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             byJob.keySet().forEach(job -> closer.add(() -> forget(job)));
         }
         timer.shutdownNow();
+        renewals.shutdownNow();
     }
 }

@@ -1,6 +1,8 @@
 package io.rondo.worker.host;
 
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.security.Bundle;
+import io.rondo.base.security.PrivateFiles;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -14,7 +16,6 @@ import io.rondo.worker.child.ToChild;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ final class ChildProcess {
     private volatile Report.Failed cause;
     private volatile ExitReport exit;
 
+    /** The last one that was sent; null without certificates. */
+    private volatile Bundle.Text certificate;
+
     private record Pending(RunningAttempt attempt, CompletableFuture<Report> end) {}
 
     private ChildProcess(
@@ -76,7 +80,7 @@ final class ChildProcess {
             ScheduledExecutorService timer)
             throws IOException {
         Path directory = Path.of(begin.scratch(), begin.job());
-        Files.createDirectories(directory);
+        PrivateFiles.makeDirectories(directory);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + (how.heapBytes() >> 20) + "m");
@@ -102,6 +106,7 @@ final class ChildProcess {
         DaemonThreads threads = new DaemonThreads("task-process");
         threads.newThread(child.log).start();
         threads.newThread(child::listen).start();
+        child.certificate = begin.certificate().orElse(null);
         child.pipe.write(begin);
         return child;
     }
@@ -134,18 +139,30 @@ final class ChildProcess {
         return report;
     }
 
-    /** Does not block, since the worker's polling thread calls this and the process may have stopped reading. */
     private void cancel(AttemptId id) {
-        new DaemonThreads("task-cancel")
+        post(new ToChild.Cancel(id));
+        timer.schedule(() -> killFor(id), GRACE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Sends the process its job's certificate, unless it has this one. */
+    synchronized void renew(Bundle.Text current) {
+        if (!current.equals(certificate)) {
+            certificate = current;
+            post(new ToChild.Renew(current));
+        }
+    }
+
+    /** Does not block, since threads that serve all jobs call this, and the process may have stopped reading. */
+    private void post(ToChild message) {
+        new DaemonThreads("task-message")
                 .newThread(() -> {
                     try {
-                        pipe.write(new ToChild.Cancel(id));
+                        pipe.write(message);
                     } catch (IOException e) {
-                        LOG.debug("the process of {} has ended before it could be told to stop: {}", job, e.toString());
+                        LOG.debug("the process of {} has ended before it got {}: {}", job, message, e.toString());
                     }
                 })
                 .start();
-        timer.schedule(() -> killFor(id), GRACE_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Kills the process if the attempt still runs: its code ignored the interrupt. */

@@ -1,6 +1,7 @@
 package io.rondo.worker.shuffle;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.transfer.BulkHandler;
@@ -12,6 +13,10 @@ import io.rondo.worker.segment.MapOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,17 +81,33 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
         }
         if (asked instanceof ShuffleRequest.ReadOutput whole) {
             MapOutput output = held(whole.map(), segment(whole.map(), 0, caller));
-            FileChannel file = FileSegmentStream.open(output.file());
+            FileChannel file = open(output.file());
             return new BulkSource.FileRange(file, 0, file.size());
         }
         ShuffleRequest.ReadSegment read = (ShuffleRequest.ReadSegment) asked;
         MapOutput output = held(read.map(), segment(read.map(), read.partition(), caller));
-        if (read.compressed()) {
-            return new BulkSource.Stream(
-                    new CompressingStream(output.source(read.partition()).open()));
-        }
         MapOutput.Segment segment = output.segments().get(read.partition());
-        return new BulkSource.FileRange(FileSegmentStream.open(output.file()), segment.offset(), segment.length());
+        FileChannel file = open(output.file());
+        return read.compressed()
+                ? new BulkSource.Stream(
+                        new CompressingStream(new FileSegmentStream(file, segment.offset(), segment.length())))
+                : new BulkSource.FileRange(file, segment.offset(), segment.length());
+    }
+
+    /**
+     * A job can replace its output at any moment by a link to a file of the worker, or by a named pipe. Opening a pipe
+     * only for reading would wait for a writer, so the file is opened for writing too.
+     */
+    private static FileChannel open(Path path) throws IOException {
+        Closer opened = new Closer();
+        try {
+            FileChannel file = opened.add(FileChannel.open(
+                    path, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
+            return file.position(0); // fails for a pipe
+        } catch (IOException e) {
+            opened.close();
+            throw e instanceof FileSystemException ? e : new IOException(path + " is no regular file", e);
+        }
     }
 
     private static MapOutput held(AttemptId map, Optional<MapOutput> output) {

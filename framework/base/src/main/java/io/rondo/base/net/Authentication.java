@@ -69,8 +69,8 @@ public final class Authentication {
             limits.authenticated(
                     remote,
                     principal.account(),
-                    () -> certificates.get().current().trust().check(chain));
-            return Caller.of(principal, remote);
+                    () -> certificates.get().current().trust().identify(chain));
+            return Caller.of(principal, remote).showing(chain.get(0));
         } catch (RondoException e) {
             RefusalLog.refused(remote + ": " + e.getMessage());
             throw e;

@@ -11,13 +11,14 @@ import java.util.function.BooleanSupplier;
  *
  * @param job the job of a task; empty for other roles
  * @param name the name in the caller's certificate; empty on a cluster without certificates
+ * @param serial the serial number of that certificate, in hexadecimal; empty if it is not known
  * @param address the caller's IP address; empty within a process
  * @param gone whether the caller no longer waits for the reply, as it has disconnected or its deadline has passed
  */
-public record Caller(PeerRole role, String job, String name, String address, BooleanSupplier gone) {
+public record Caller(PeerRole role, String job, String name, String serial, String address, BooleanSupplier gone) {
     /** A caller within this process. */
     public Caller(PeerRole role, String job, BooleanSupplier gone) {
-        this(role, job, "", "", gone);
+        this(role, job, "", "", "", gone);
     }
 
     /** A caller within this process that never gives up. */
@@ -30,6 +31,7 @@ public record Caller(PeerRole role, String job, String name, String address, Boo
                 principal.role(),
                 principal.job(),
                 principal.name(),
+                "",
                 from.getAddress().getHostAddress(),
                 () -> false);
     }
@@ -45,13 +47,17 @@ public record Caller(PeerRole role, String job, String name, String address, Boo
                 from);
     }
 
+    public Caller showing(X509Certificate certificate) {
+        return new Caller(role, job, name, certificate.getSerialNumber().toString(16), address, gone);
+    }
+
     public Caller until(BooleanSupplier givesUp) {
-        return new Caller(role, job, name, address, givesUp);
+        return new Caller(role, job, name, serial, address, givesUp);
     }
 
     /** This daemon as it acts for a person, and for a job unless that is empty. */
     public Caller actingFor(String person, String ofJob) {
-        return new Caller(role, ofJob, person, address, gone);
+        return new Caller(role, ofJob, person, serial, address, gone);
     }
 
     /** Whether a certificate proves the name. Without certificates, all callers belong to the cluster's owner. */

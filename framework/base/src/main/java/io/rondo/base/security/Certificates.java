@@ -80,6 +80,11 @@ public final class Certificates {
         }
     }
 
+    /** Gives a task, which has no files to read again, a new certificate and what its worker trusts now. */
+    public synchronized void replace(Bundle.Text text) {
+        current = of(text).current;
+    }
+
     /** Returns the same object until a file or the revocation list changes. */
     public Version current() {
         if (System.nanoTime() - readAt > RELOAD_NANOS) {

@@ -7,6 +7,7 @@ import io.rondo.base.rpc.Principal;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.text.Json;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -103,8 +104,7 @@ public final class Trust {
         }
         for (X509Certificate certificate : chain) {
             requireCurrent(certificate);
-            if (revocations.isPresent()
-                    && revocations.get().getRevokedCertificate(certificate.getSerialNumber()) != null) {
+            if (isRevoked(certificate.getSerialNumber())) {
                 throw refused(certificate, "was revoked. Ask an administrator for a new one");
             }
         }
@@ -156,7 +156,10 @@ public final class Trust {
         return last > 0 && authorities.contains(chain.get(last)) ? chain.subList(0, last) : chain;
     }
 
-    /** Like {@link #check}, and returns the holder. Masters issue the certificates of tasks, and no others. */
+    /**
+     * Like {@link #check}, and returns the holder. Masters issue the certificates of tasks, and no others. These are
+     * revoked with their submitter's.
+     */
     public Principal identify(List<X509Certificate> chain) {
         check(chain);
         List<X509Certificate> path = belowAuthority(chain);
@@ -167,7 +170,19 @@ public final class Trust {
         if (!rightIssuer) {
             throw refused(path.get(0), "has an issuer that may not issue it");
         }
+        if (isRevoked(holder.submitterSerial())) {
+            throw refused(path.get(0), "was revoked with that of the job's submitter");
+        }
         return holder;
+    }
+
+    /** @param serial in hexadecimal, or empty */
+    public boolean isRevoked(String serial) {
+        return !serial.isEmpty() && isRevoked(new BigInteger(serial, 16));
+    }
+
+    private boolean isRevoked(BigInteger serial) {
+        return revocations.isPresent() && revocations.get().getRevokedCertificate(serial) != null;
     }
 
     private static Principal holder(X509Certificate certificate) {

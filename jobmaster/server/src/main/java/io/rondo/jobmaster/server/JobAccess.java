@@ -10,6 +10,7 @@ import io.rondo.base.rpc.Principal;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
+import io.rondo.base.security.Certificates;
 import io.rondo.base.security.CertifiedKey;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.FileStore;
@@ -20,6 +21,8 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,9 @@ import java.util.stream.Stream;
  */
 final class JobAccess implements AutoCloseable {
     private static final int THREADS = 4;
+
+    /** Workers renew these certificates every few minutes, so a job outlasts this long a time without a master. */
+    private static final Duration TASK_LIFETIME = Duration.ofDays(1);
 
     private final AccessControl control;
     private final FileStore store;
@@ -112,7 +118,7 @@ final class JobAccess implements AutoCloseable {
 
     private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {
         return CompletableFuture.runAsync(() -> requireOwnFile(submission, caller), threads)
-                .thenCompose(own -> call(ClientProtocol.SUBMIT, submission.by(caller.name()), caller))
+                .thenCompose(own -> call(ClientProtocol.SUBMIT, submission.by(caller.name(), caller.serial()), caller))
                 .whenComplete((job, failure) -> control.audit()
                         .record(caller, "SubmitJob", target(job == null ? submission.name() : job.job()), failure));
     }
@@ -216,35 +222,34 @@ final class JobAccess implements AutoCloseable {
                 ErrorCode.ACCESS_DENIED, "Permission denied: user=" + caller.name() + " does not own " + what + ".");
     }
 
-    /**
-     * The certificate lasts as long as this master's, but the store serves it only until the job's outputs are cleaned.
-     */
+    /** The store serves the certificate only until the job's outputs are cleaned. */
     private CompletableFuture<WorkerProtocol.TaskCertificate> certify(WorkerProtocol.DescribeJob ask, Caller caller) {
-        return control.audit()
-                .around(
-                        caller,
-                        "CertifyTasks",
-                        target(ask.job()),
-                        () -> call(WorkerProtocol.DESCRIBE_JOB, ask, caller)
-                                .thenApplyAsync(
-                                        submission -> {
-                                            CertifiedKey own = control.certificates()
-                                                    .orElseThrow()
-                                                    .current()
-                                                    .own();
-                                            try {
-                                                return new WorkerProtocol.TaskCertificate(new CertificateIssuer(own)
-                                                        .issue(
-                                                                new Principal(
-                                                                        PeerRole.TASK, submission.user(), ask.job()),
-                                                                List.of(),
-                                                                own.expiry())
-                                                        .pem());
-                                            } catch (GeneralSecurityException | IOException e) {
-                                                throw new CompletionException(e);
-                                            }
-                                        },
-                                        threads));
+        Certificates.Version own = control.certificates().orElseThrow().current();
+        Supplier<CompletableFuture<WorkerProtocol.TaskCertificate>> request =
+                () -> call(WorkerProtocol.DESCRIBE_JOB, ask, caller)
+                        .thenCompose(job -> own.trust().isRevoked(job.submitterSerial())
+                                ? killRevoked(ask.job(), caller)
+                                : CompletableFuture.supplyAsync(() -> issue(own.own(), ask.job(), job), threads));
+        return control.audit().around(caller, "CertifyTasks", target(ask.job()), request);
+    }
+
+    /** Workers ask for a certificate before a job's first task, and again when they learn of a revocation. */
+    private <A> CompletableFuture<A> killRevoked(String job, Caller caller) {
+        String reason = "The certificate with which the job was submitted was revoked.";
+        return call(ClientProtocol.KILL, new ClientProtocol.KillJob(job, reason, Principal.ENGINE), caller)
+                .thenCompose(
+                        killed -> CompletableFuture.failedFuture(RondoException.user(ErrorCode.ACCESS_DENIED, reason)));
+    }
+
+    private static WorkerProtocol.TaskCertificate issue(CertifiedKey master, String job, JobSubmission submission) {
+        Principal task = new Principal(PeerRole.TASK, submission.user(), job, submission.submitterSerial());
+        try {
+            return new WorkerProtocol.TaskCertificate(new CertificateIssuer(master)
+                    .issue(task, List.of(), Instant.now().plus(TASK_LIFETIME))
+                    .pem());
+        } catch (GeneralSecurityException | IOException e) {
+            throw new CompletionException(e);
+        }
     }
 
     @Override

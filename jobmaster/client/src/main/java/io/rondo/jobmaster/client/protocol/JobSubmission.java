@@ -7,6 +7,7 @@ import io.rondo.dfs.model.StoreUri;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A job as the client submits it. It contains no objects of user classes. {@code submission} is a unique id from the
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param mapTasks of all map stages together; the job file has their splits in the order of the stages
  * @param reduceTasks of all other stages together
  * @param stages each after those that it reads or awaits
+ * @param submitterSerial the serial number of the submitter's certificate, which the master fills in; empty without one
  */
 public record JobSubmission(
         String submission,
@@ -28,10 +30,28 @@ public record JobSubmission(
         int reduceTasks,
         List<OutputTarget> outputs,
         Map<String, String> settings,
-        List<StageSpec> stages) {
+        List<StageSpec> stages,
+        String submitterSerial) {
     /** Submissions of earlier versions name no stages. */
     public JobSubmission {
         stages = stages.isEmpty() ? StageSpec.mapReduce(mapTasks, reduceTasks) : stages;
+        submitterSerial = Objects.requireNonNullElse(submitterSerial, "");
+    }
+
+    /** A job as a client makes it. */
+    public JobSubmission(
+            String submission,
+            String name,
+            String user,
+            ProgramCode code,
+            String fingerprint,
+            String jobFile,
+            int mapTasks,
+            int reduceTasks,
+            List<OutputTarget> outputs,
+            Map<String, String> settings,
+            List<StageSpec> stages) {
+        this(submission, name, user, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, stages, "");
     }
 
     /** A job with one shuffle or none. */
@@ -63,10 +83,21 @@ public record JobSubmission(
         return FILES + "/" + submission;
     }
 
-    /** The same submission in the name of a person. */
-    public JobSubmission by(String person) {
+    /** The same submission in the name of a person, who has shown the certificate with this serial number. */
+    public JobSubmission by(String person, String serial) {
         return new JobSubmission(
-                submission, name, person, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, stages);
+                submission,
+                name,
+                person,
+                code,
+                fingerprint,
+                jobFile,
+                mapTasks,
+                reduceTasks,
+                outputs,
+                settings,
+                stages,
+                serial);
     }
 
     /** How long a task may make no progress before it fails; zero for ever. */
