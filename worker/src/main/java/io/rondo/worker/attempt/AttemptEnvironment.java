@@ -1,11 +1,17 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobMasterClient;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.worker.resources.WorkerMemory;
+import io.rondo.worker.shuffle.Fetcher;
 import io.rondo.worker.shuffle.MapOutputRegistry;
+import io.rondo.worker.shuffle.ShuffleReader;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -25,4 +31,18 @@ public record AttemptEnvironment(
         MapOutputRegistry mapOutputs,
         Path scratch,
         WorkerMemory memory,
-        String memoryAdvice) {}
+        String memoryAdvice)
+        implements AttemptServices {
+    @Override
+    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share) {
+        return new Fetcher(master, network, mapOutputs, worker, directory, share, memory.equalShare() / 4);
+    }
+
+    @Override
+    public ChunkRef keep(TaskManifest manifest) throws IOException {
+        ChunkRef described =
+                store.transactions().writeObject(manifest.attempt().job(), TaskManifest.WIRE.encode(manifest));
+        FaultPoint.ATTEMPT_DESCRIBED.reached();
+        return described;
+    }
+}

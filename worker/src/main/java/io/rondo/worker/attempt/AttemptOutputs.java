@@ -8,7 +8,6 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.OutputTransactions.UnpublishedFile;
-import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -39,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The private files of an attempt: one for each main output, opened at the start, and one for each named output, opened
- * when it is first used. {@link #prepare} makes them durable and stores a manifest; files without a manifest are never
+ * when it is first used. {@link #prepare} makes them durable and gives a manifest; files without a manifest are never
  * published.
  */
 final class AttemptOutputs implements AutoCloseable {
@@ -210,8 +209,8 @@ final class AttemptOutputs implements AutoCloseable {
         };
     }
 
-    /** Makes all files durable and stores the manifest. */
-    ChunkRef prepare(Map<String, Long> counters) throws IOException {
+    /** Makes all files durable and lists them. */
+    TaskManifest prepare(Map<String, Long> counters) throws IOException {
         timer.switchTo(Work.WRITING);
         List<OutputFiles> files = new ArrayList<>();
         for (Map.Entry<Integer, OpenOutput> entry : open.entrySet()) {
@@ -220,10 +219,7 @@ final class AttemptOutputs implements AutoCloseable {
         }
         ended = true;
         FaultPoint.ATTEMPT_SEALED.reached();
-        byte[] manifest = TaskManifest.WIRE.encode(new TaskManifest(id, files, counters));
-        ChunkRef described = store.transactions().writeObject(id.job(), manifest);
-        FaultPoint.ATTEMPT_DESCRIBED.reached();
-        return described;
+        return new TaskManifest(id, files, counters);
     }
 
     /** Closes all files if they were not prepared; failures to close are only logged. */

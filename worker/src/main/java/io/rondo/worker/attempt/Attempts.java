@@ -9,11 +9,11 @@ import java.util.function.Supplier;
 
 /** Runs attempts of users' code and turns every outcome into a report. */
 public final class Attempts implements AutoCloseable {
-    private final AttemptEnvironment environment;
+    private final AttemptServices environment;
     private final FailureReports failures;
     private final ProgressTimeout timeouts = new ProgressTimeout(Clock.SYSTEM);
 
-    public Attempts(AttemptEnvironment environment) {
+    public Attempts(AttemptServices environment) {
         this.environment = environment;
         this.failures = new FailureReports(environment.memoryAdvice());
     }

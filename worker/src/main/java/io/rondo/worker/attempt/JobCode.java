@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.jar.JarFile;
 import java.util.zip.ZipException;
@@ -61,12 +62,21 @@ public final class JobCode implements AutoCloseable {
     }
 
     /** Fetches the job's files into the directory and checks the digest of each. */
-    public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders)
+    public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders) throws IOException {
+        Map<Artifact, Path> copies = new HashMap<>();
+        for (Artifact artifact : submission.code().jars()) {
+            copies.put(artifact, localCopy(artifact, store, directory));
+        }
+        return of(submission, Wire.of(JobFile.class).decode(store.readAll(submission.jobFile())), copies::get, loaders);
+    }
+
+    /** The code of a job whose files are on this machine. */
+    public static JobCode of(JobSubmission submission, JobFile file, Function<Artifact, Path> copies, JobLoaders loaders)
             throws IOException {
         List<URL> urls = new ArrayList<>();
         Map<String, Path> sideFiles = new HashMap<>();
         for (Artifact artifact : submission.code().jars()) {
-            Path local = localCopy(artifact, store, directory);
+            Path local = copies.apply(artifact);
             if (artifact.kind().equals("file")) {
                 sideFiles.put(artifact.name(), local);
             } else {
@@ -74,7 +84,6 @@ public final class JobCode implements AutoCloseable {
                 urls.add(local.toUri().toURL());
             }
         }
-        JobFile file = Wire.of(JobFile.class).decode(store.readAll(submission.jobFile()));
         return new JobCode(submission, file, loaders, loaders.acquire(submission, urls), sideFiles);
     }
 

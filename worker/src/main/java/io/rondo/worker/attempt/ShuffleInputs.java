@@ -13,7 +13,7 @@ import io.rondo.worker.resources.AttemptTimer.Work;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.segment.SegmentCursor;
 import io.rondo.worker.segment.SegmentSource;
-import io.rondo.worker.shuffle.Fetcher;
+import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +27,14 @@ final class ShuffleInputs implements AutoCloseable {
     private final RunningAttempt attempt;
     private final StageGraph graph;
     private final StageNumbers numbers;
-    private final Fetcher fetcher;
+    private final ShuffleReader fetcher;
     private final List<ReduceInput<?, ?>> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
 
     private int fetched;
 
-    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, Fetcher fetcher) {
+    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, ShuffleReader fetcher) {
         this.attempt = attempt;
         this.graph = graph;
         this.numbers = new StageNumbers(graph);
@@ -57,7 +57,7 @@ final class ShuffleInputs implements AutoCloseable {
     private List<SegmentSource> fetch(Stage sender, Shuffle shuffle, int partition, IntConsumer progress)
             throws IOException, InterruptedException {
         Work before = attempt.timer().switchTo(Work.FETCHING);
-        Fetcher.Wanted wanted = new Fetcher.Wanted(
+        ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(
                 attempt.id(), numbers.of(sender), sender.tasks(), sender.firstSegment(shuffle) + partition);
         List<SegmentSource> sources = fetcher.fetch(wanted, attempt::report, progress);
         attempt.timer().switchTo(before);
@@ -102,7 +102,7 @@ final class ShuffleInputs implements AutoCloseable {
         return fetcher.choice(attempt.id().job(), numbers.of(planning));
     }
 
-    /** See {@link Fetcher#share}. */
+    /** See {@link ShuffleReader#share}. */
     double share() {
         return fetcher.share();
     }

@@ -22,7 +22,6 @@ import io.rondo.worker.resources.AttemptTimer.Work;
 import io.rondo.worker.resources.DataSettings;
 import io.rondo.worker.resources.WorkerMemory;
 import io.rondo.worker.segment.MapOutput;
-import io.rondo.worker.shuffle.Fetcher;
 import io.rondo.worker.sort.MapOutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +35,7 @@ final class TaskAttempt implements TaskHost {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobCode code;
-    private final AttemptEnvironment environment;
+    private final AttemptServices environment;
     private final StageGraph graph;
     private final Stage stage;
     private final Operator head;
@@ -51,7 +50,7 @@ final class TaskAttempt implements TaskHost {
     private TaskInput input;
     private MapOutputFile mapOutput;
 
-    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptEnvironment environment) {
+    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptServices environment) {
         this.attempt = attempt;
         this.id = attempt.id();
         this.code = code;
@@ -62,15 +61,7 @@ final class TaskAttempt implements TaskHost {
         this.views = PassThrough.possible(graph, head);
         this.scratch = environment.scratch().resolve(id.job());
         this.memory = environment.memory().open();
-        Fetcher fetcher = new Fetcher(
-                environment.master(),
-                environment.network(),
-                environment.mapOutputs(),
-                environment.worker(),
-                scratch,
-                memory,
-                environment.memory().equalShare() / 4);
-        this.shuffles = new ShuffleInputs(attempt, graph, stage, fetcher);
+        this.shuffles = new ShuffleInputs(attempt, graph, stage, environment.openShuffles(scratch, memory));
         this.outputs = new AttemptOutputs(
                 id,
                 output -> graph.partName(stage, id.task(), output),
@@ -149,7 +140,7 @@ final class TaskAttempt implements TaskHost {
         ChunkRef manifest = null;
         if (!stage.outputs().isEmpty()) {
             counters.put("rondo.output-records", records(written));
-            manifest = outputs.prepare(counters);
+            manifest = environment.keep(outputs.prepare(counters));
         }
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
         if (output == null) {

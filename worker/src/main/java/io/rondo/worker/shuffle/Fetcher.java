@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * <p>If a fetch keeps failing, the fetcher reports it to the master and waits for the map's next location; the reduce
  * does not fail. Segments that are read in place are verified only during the merge, see {@link #reportDamagedOutputs}.
  */
-public final class Fetcher implements AutoCloseable {
+public final class Fetcher implements ShuffleReader {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MAX_TRIES = 3;
@@ -117,15 +117,7 @@ public final class Fetcher implements AutoCloseable {
         this.memory = memory;
     }
 
-    /**
-     * The segments that an attempt wants of one stage.
-     *
-     * @param tasks of the stage
-     * @param segment the index of the segment in each task's map output
-     */
-    public record Wanted(AttemptId reader, int stage, int tasks, int segment) {}
-
-    /** The choice of a planning stage that is done. */
+    @Override
     public byte[] choice(String job, int stage) {
         MapLocations reply = master.call(
                 WorkerProtocol.LOCATE_MAPS, new WorkerProtocol.LocateMaps(job, -1, new byte[0], stage), TIMEOUT);
@@ -135,12 +127,8 @@ public final class Fetcher implements AutoCloseable {
         return reply.choice().content();
     }
 
-    /**
-     * Returns all segments of the partition, in the order of their maps. Fetches each as soon as its map is done, and
-     * blocks until all are there.
-     *
-     * @param progress called on the calling thread with the number of segments so far
-     */
+    /** Fetches each segment as soon as its map is done. */
+    @Override
     public List<SegmentSource> fetch(Wanted wanted, Consumer<Report> reports, IntConsumer progress)
             throws IOException, InterruptedException {
         Map<Integer, SegmentSource> fetched = new TreeMap<>();
@@ -243,6 +231,7 @@ public final class Fetcher implements AutoCloseable {
     /**
      * This partition's part of all map outputs, 0 to 1, estimated from the maps that ran on this worker. 0 if none did.
      */
+    @Override
     public double share() {
         return allBytes == 0 ? 0 : (double) partitionBytes / allBytes;
     }
@@ -282,6 +271,7 @@ public final class Fetcher implements AutoCloseable {
      *
      * @return number of damaged or missing outputs
      */
+    @Override
     public int reportDamagedOutputs(AttemptId reduce, Consumer<Report> reports) {
         int damaged = 0;
         for (Map.Entry<SegmentSource, MapLocation> one : inPlace.entrySet()) {

@@ -353,7 +353,7 @@ class FetcherTest {
         }
     }
 
-    private static Fetcher.Wanted wanted(int maps) {
-        return new Fetcher.Wanted(REDUCE, StageKind.MAP.stage(), maps, REDUCE.task());
+    private static ShuffleReader.Wanted wanted(int maps) {
+        return new ShuffleReader.Wanted(REDUCE, StageKind.MAP.stage(), maps, REDUCE.task());
     }
 }

@@ -4,19 +4,33 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Finds the storage for a URI by its scheme. Storages of other systems, such as {@code hdfs}, are loaded from the class
  * path.
  */
 public final class Storages {
-    private final Map<String, Storage> byScheme = new HashMap<>();
+    private final Map<String, Storage> byScheme = new ConcurrentHashMap<>();
+
+    private final Function<String, Storage> others;
+
+    /** For an engine without Rondo's store. {@code others} gives the storage of each scheme but {@code file}, or throws. */
+    public static Storages localAnd(Function<String, Storage> others) {
+        return new Storages(new LocalStorage(), others);
+    }
+
+    private Storages(Storage local, Function<String, Storage> others) {
+        this.others = others;
+        add(local);
+    }
 
     public Storages(FileStore store) {
-        add(new LocalStorage());
+        this(new LocalStorage(), scheme -> null);
+
         add(new RondoStorage(store));
         ServiceLoader.load(Storage.class, Storages.class.getClassLoader()).forEach(this::add);
     }
@@ -27,7 +41,7 @@ public final class Storages {
 
     public Storage of(String uri) {
         int colon = uri.indexOf(':');
-        Storage storage = colon < 0 ? null : byScheme.get(uri.substring(0, colon));
+        Storage storage = colon < 0 ? null : byScheme.computeIfAbsent(uri.substring(0, colon), others);
         if (storage == null) {
             throw RondoException.user(
                     "unknown-scheme",

@@ -33,6 +33,7 @@ import org.apache.hadoop.security.UserGroupInformation;
  * <p>Loaded by {@link java.util.ServiceLoader}. Hadoop's classes are loaded when the first path is used.
  */
 public final class HadoopStorage implements OutputStorage {
+    private final String scheme;
     private final Configuration configuration;
 
     /** Used by the service loader. */
@@ -41,12 +42,18 @@ public final class HadoopStorage implements OutputStorage {
     }
 
     public HadoopStorage(Configuration configuration) {
+        this("hdfs", configuration);
+    }
+
+    /** For another of Hadoop's file systems. */
+    public HadoopStorage(String scheme, Configuration configuration) {
+        this.scheme = scheme;
         this.configuration = configuration;
     }
 
     @Override
     public String scheme() {
-        return "hdfs";
+        return scheme;
     }
 
     private Configuration configuration() {

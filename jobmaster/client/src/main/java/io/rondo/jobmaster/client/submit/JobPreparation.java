@@ -103,17 +103,22 @@ public final class JobPreparation {
 
     private JobSubmission prepared(Request request) {
         PlannedJob job = new JobPlanner(storages, paths).plan(request, this::requireWritable);
-        Artifacts artifacts = new Artifacts(store, paths.local());
+        JobSubmission submission = submission(request, job, new Artifacts(store, paths.local()));
+        write(
+                submission.jobFile(),
+                Wire.of(JobFile.class)
+                        .encode(new JobFile(job.splits(), job.graph().sizes())));
+        return submission;
+    }
+
+    /** Describes a planned job, under a new id. Its job file is not written. */
+    public static JobSubmission submission(Request request, PlannedJob job, Artifacts artifacts) {
         List<Artifact> code = new ArrayList<>();
         request.jars().forEach(jar -> code.add(artifacts.bring("jar", jar)));
         request.libraries().forEach(jar -> code.add(artifacts.bring("lib", jar)));
         request.files().forEach(file -> code.add(artifacts.bring("file", file)));
         String submission = UUID.randomUUID().toString();
         String jobFile = JobSubmission.fileOf(submission);
-        write(
-                jobFile,
-                Wire.of(JobFile.class)
-                        .encode(new JobFile(job.splits(), job.graph().sizes())));
         return new JobSubmission(
                 submission,
                 job.plan().name(),

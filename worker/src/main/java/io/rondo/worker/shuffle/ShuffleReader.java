@@ -1,0 +1,39 @@
+package io.rondo.worker.shuffle;
+
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.worker.segment.SegmentSource;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** Brings one attempt what earlier stages have left. For the attempt's thread. */
+public interface ShuffleReader extends Closeable {
+    /**
+     * The segments that an attempt wants of one stage.
+     *
+     * @param tasks of the stage
+     * @param segment the index of the segment in each task's map output
+     */
+    record Wanted(AttemptId reader, int stage, int tasks, int segment) {}
+
+    /**
+     * Returns the segments in the order of their tasks, or none if the stage was skipped. Blocks until all are there.
+     * They can be read until this reader is closed.
+     *
+     * @param progress called on the calling thread with the number of segments so far
+     */
+    List<SegmentSource> fetch(Wanted wanted, Consumer<Report> reports, IntConsumer progress)
+            throws IOException, InterruptedException;
+
+    /** The choice of a planning stage that is done. */
+    byte[] choice(String job, int stage);
+
+    /** The fetched partition's part of all map outputs, 0 to 1; 0 if it is not known. */
+    double share();
+
+    /** Reports the map outputs that a failed merge may be due to, so that their tasks run again. Returns their number. */
+    int reportDamagedOutputs(AttemptId reader, Consumer<Report> reports);
+}
