@@ -83,8 +83,10 @@
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <parquet.version>1.15.2</parquet.version> <!-- Spark's, so that the formats run there too -->
     <protobuf.version>4.32.1</protobuf.version>
+    <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.7</snappy.version>
+    <spark.version>4.2.0</spark.version> <!-- also in spark/runtime -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <zstd.version>1.5.7-9</zstd.version>
   </properties>
@@ -691,6 +693,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The engine for Spark. It is built on request, since it fetches Spark. -->
+      <id>spark</id>
+      <modules>
+        <module>spark/runtime</module>
+        <module>spark</module>
+      </modules>
     </profile>
     <profile>
       <!-- Runs the tests tagged "process" (they start and kill JVMs), and only those. -->

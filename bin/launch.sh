@@ -63,7 +63,7 @@ maven() {
   if command -v mvn >/dev/null; then mvn "$@"; else "$root/mvnw" "$@"; fi
 }
 
-build() { # name, modules
+build() { # name, modules, a profile that has them
   local lib=$root/.rondo/$1 stamp=$root/.rondo/$1/stamp
   is_current "$stamp" "$2" && return 0
   mkdir -p "$root/.rondo" 2>/dev/null && [ -w "$root/.rondo" ] ||
@@ -77,7 +77,7 @@ build() { # name, modules
     started=$(mktemp)
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
     : >"$unfinished"
-    if ! (cd "$root" && maven -B -q -Pquick -pl "$2" -am $afresh package dependency:copy-dependencies \
+    if ! (cd "$root" && maven -B -q "-Pquick${3:+,$3}" -pl "$2" -am $afresh package dependency:copy-dependencies \
       -DincludeScope=runtime -DoutputDirectory="$lib.new" -Dmdep.useSubDirectoryPerType=false) >"$root/.rondo/build.log" 2>&1; then
       tail -n 30 "$root/.rondo/build.log" >&2
       fail "The build failed; the whole log is in $root/.rondo/build.log."

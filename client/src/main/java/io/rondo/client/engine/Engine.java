@@ -17,7 +17,7 @@ public interface Engine extends AutoCloseable {
     /** The settings of jobs that do not give their own. */
     Settings settings();
 
-    /** Whether tasks run in this process and see its class path. */
+    /** Whether tasks see the class path of this process, and jobs end with it. */
     boolean embedded();
 
     /** How the paths of programs become URIs. */

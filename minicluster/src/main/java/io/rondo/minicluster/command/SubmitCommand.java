@@ -1,5 +1,6 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.client.engine.EngineProvider;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -28,8 +29,9 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code bin/submit}: runs a program on a cluster, or on a minicluster in this process. */
-final class SubmitCommand extends Command {
+public final class SubmitCommand extends Command {
     private static final String EXAMPLES = "examples";
+private static final String SPARK = "spark";
 
     SubmitCommand() {
         super(
@@ -47,7 +49,9 @@ final class SubmitCommand extends Command {
     protected Options options() {
         Options options = new Options();
         options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
-        options.addOption(Option.builder("D")
+        options.addOption(option("engine", "NAME", "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
+options.addOption(option("master", "URL", "with --engine spark: Spark's master, as for spark-submit"));
+options.addOption(Option.builder("D")
                 .hasArg()
                 .argName("key=value")
                 .desc("a setting: rondo.… for the engine, anything else for the job")
@@ -84,7 +88,8 @@ final class SubmitCommand extends Command {
 
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
-        Arguments words = words(line.getArgList(), paths(line, "libjars"));
+        boolean spark = onSpark(line);
+Arguments words = words(line.getArgList(), paths(line, "libjars"));
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
         divideSettings(line, engine, job);
@@ -106,7 +111,7 @@ final class SubmitCommand extends Command {
             } else {
                 checkProgram(LoadedProgram.asProgram(type), line, words);
             }
-            Engine opened = open(SettingOptions.with(engine));
+            Engine opened = spark ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine)) : open(SettingOptions.with(engine));
             ReportingEngine reporting =
                     new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
             try (Rondo rondo = Rondo.on(reporting)) {
@@ -119,7 +124,19 @@ final class SubmitCommand extends Command {
         }
     }
 
-    private static Engine open(Settings settings) {
+    /** Checks the options that choose the engine. The script has passed the master to Spark, which has started this command. */
+private static boolean onSpark(CommandLine line) {
+String engine = line.getOptionValue("engine", "rondo");
+boolean spark = engine.equals(SPARK);
+if (!spark && !engine.equals("rondo")) { throw new UsageException("--engine takes rondo or spark, not " + engine + ".", null); }
+if (spark && (line.hasOption("cluster") || line.hasOption("detach"))) {
+throw new UsageException("On Spark this process is the driver, so there is neither --cluster nor --detach. --master names Spark's cluster.", null); }
+if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
+throw new UsageException(spark ? "Give --master once, and to spark-submit before the jar." : "--master needs --engine spark. Rondo's masters are named with --cluster.", null); }
+return spark;
+}
+
+private static Engine open(Settings settings) {
         return settings.has(SettingKey.CLUSTER)
                 ? ClusterEngine.connect(settings)
                 : new EmbeddedEngine.Provider().start(settings);

@@ -26,7 +26,7 @@ final class FailureReports {
     private static final int MAX_MESSAGE_CHARS = 2_000;
 
     /** The engine's packages below {@code io.rondo}. Frames of other packages are the user's. */
-    private static final Set<String> ENGINE = Set.of("worker", "dfs", "base", "jobmaster", "coordination");
+    private static final Set<String> ENGINE = Set.of("worker", "dfs", "base", "jobmaster", "coordination", "spark");
 
     private final String memoryAdvice;
 
@@ -211,7 +211,11 @@ final class FailureReports {
      * The engine's own are left out, such as those of a {@code TaskContext} that refuses a call.
      */
     private static void frames(StackTraceElement[] trace, StringBuilder text) {
-        int called = trace.length - 1;
+        // Spark's frames may follow those of the attempt.
+        int called = (int) Arrays.stream(trace)
+                        .takeWhile(frame -> !frame.getClassName().equals(Attempts.class.getName()))
+                        .count()
+                - 1;
         while (called >= 0 && !isUsers(trace[called])) {
             called--;
         }

@@ -62,7 +62,8 @@ public final class JobCode implements AutoCloseable {
     }
 
     /** Fetches the job's files into the directory and checks the digest of each. */
-    public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders) throws IOException {
+    public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders)
+            throws IOException {
         Map<Artifact, Path> copies = new HashMap<>();
         for (Artifact artifact : submission.code().jars()) {
             copies.put(artifact, localCopy(artifact, store, directory));
@@ -71,7 +72,8 @@ public final class JobCode implements AutoCloseable {
     }
 
     /** The code of a job whose files are on this machine. */
-    public static JobCode of(JobSubmission submission, JobFile file, Function<Artifact, Path> copies, JobLoaders loaders)
+    public static JobCode of(
+            JobSubmission submission, JobFile file, Function<Artifact, Path> copies, JobLoaders loaders)
             throws IOException {
         List<URL> urls = new ArrayList<>();
         Map<String, Path> sideFiles = new HashMap<>();

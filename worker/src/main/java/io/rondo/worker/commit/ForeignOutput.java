@@ -129,7 +129,8 @@ public final class ForeignOutput {
         return hidden + "/attempts";
     }
 
-    private String ready() {
+    /** The URI of the prepared output. */
+    public String ready() {
         return hidden + "/ready";
     }
 

@@ -14,7 +14,7 @@ public final class FileSegmentStream extends RefilledStream {
     private long position;
     private long left;
 
-    FileSegmentStream(Path file, long offset, long length) throws IOException {
+    public FileSegmentStream(Path file, long offset, long length) throws IOException {
         this(FileChannel.open(file), offset, length);
     }
 

@@ -1,0 +1,66 @@
+# Sourced by bin/submit: hands the command to Spark. See docs/spark.md.
+
+# Sets engine, heap, master and spark_options: those that Spark must know before it starts the command.
+read_spark_options() { # arguments; what follows the program is the program's
+  engine='' heap='' master='' spark_options=(--deploy-mode client)
+  local word
+  while [ $# -gt 0 ]; do
+    word=$1
+    shift
+    case "$word" in
+    -D) word=-D${1:-} && { shift || true; } ;;
+    --cluster | --engine | --master | --libjars | --files) word=$word=${1:-} && { shift || true; } ;;
+    esac
+    case "$word" in
+    --engine=*) engine=${word#*=} ;;
+    --master=*) master=${word#*=} spark_options+=(--master "${word#*=}") ;;
+    -Dspark.driver.memory=*) heap=${word#*=} spark_options+=(--conf "${word#-D}") ;;
+    -Dspark.*=*) spark_options+=(--conf "${word#-D}") ;;
+    -*) ;;
+    *) return 0 ;;
+    esac
+  done
+}
+
+fetch_spark() { # directory
+  local pom=$root/spark/runtime/pom.xml log=$root/.rondo/spark-home.log
+  cmp -s "$pom" "$1/pom.xml" && return 0
+  lock "$root/.rondo"
+  if ! cmp -s "$pom" "$1/pom.xml"; then
+    printf 'SPARK_HOME is not set. Fetching Spark, once (some 150 MB)...\n' >&2
+    rm -rf "$1"
+    maven -B -q -f "$pom" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$1/jars" >"$log" 2>&1 ||
+      fail "Spark cannot be fetched; see $log. Install Spark 4 and set SPARK_HOME."
+    cp "$pom" "$1/pom.xml"
+  fi
+  unlock
+}
+
+run_on_spark() { # arguments
+  case "$master" in
+  '' | local | local\[*\] | local-cluster\[*\] | spark://* | k8s://* | yarn) ;;
+  *) fail "--master takes local[N], spark://HOST:PORT, yarn or k8s://URL, not $master." ;;
+  esac
+  if [ -n "${SPARK_HOME:-}" ]; then
+    compgen -G "$SPARK_HOME/jars/spark-core_2.13-4.*" >/dev/null && [ -x "$SPARK_HOME/bin/spark-submit" ] ||
+      fail "SPARK_HOME is $SPARK_HOME, but there is no Spark 4 in it. Point it to one, or unset it."
+  elif [[ $master == yarn || $master == k8s://* ]]; then
+    fail "--master $master needs the cluster's own Spark: set SPARK_HOME."
+  fi
+  find_java
+  build spark spark spark
+  same_locale
+  if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
+  if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
+  flags=(-Dlog4j2.configurationFile="$root/bin/spark-logging.properties")
+  if has_option --json "$@"; then reserve_standard_output; fi
+  set -- "${spark_options[@]}" "$root/.rondo/spark/rondo-spark.jar" "$@"
+  if [ -n "${SPARK_HOME:-}" ]; then
+    SPARK_SUBMIT_OPTS="$(printf '"%s" ' "${flags[@]}")${SPARK_SUBMIT_OPTS:-} ${RONDO_JAVA_OPTS:-}" \
+      exec "$SPARK_HOME/bin/spark-submit" "$@"
+  fi
+  export SPARK_HOME=$root/.rondo/spark-home SPARK_SCALA_VERSION=2.13
+  fetch_spark "$SPARK_HOME"
+  exec "$java" "@$root/spark/runtime/java-options" "-Xmx${heap:-${RONDO_HEAP_MB:-$(heap_megabytes)}m}" "${flags[@]}" \
+    ${RONDO_JAVA_OPTS:-} -cp "$SPARK_HOME/jars/*" org.apache.spark.deploy.SparkSubmit "$@"
+}

@@ -1,0 +1,79 @@
+package io.rondo.spark;
+
+import io.rondo.spark.shared.TaskFailed;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.error.ErrorKind;
+import org.slf4j.Logger;
+import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
+import java.io.IOException;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import org.slf4j.LoggerFactory;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.base.wire.Wire;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CancellationException;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+
+/** Takes one job from the reservation of its outputs to its end, on a thread of its own. */
+final class SparkJob implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(SparkJob.class);
+
+    private final SparkDriver driver;
+    private final PlannedJob planned;
+    private final JobSubmission submission;
+    private final JobWatch watch;
+    private final JobOutputs outputs;
+    private final ChosenAttempts attempts = new ChosenAttempts();
+
+    SparkJob(SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch) {
+        this.driver = driver;
+        this.planned = planned;
+        this.submission = submission;
+        this.watch = watch;
+        this.outputs = new JobOutputs(watch.job(), submission, driver.storages());
+    }
+
+    @Override
+    public void run() {
+        try {
+            outputs.reserve();
+            enter(JobState.RUNNING);
+            new StageRun(driver, planned, submission, watch, attempts).run();
+            enter(JobState.PREPARING);
+            outputs.prepare(attempts);
+            enter(JobState.COMMITTING);
+            outputs.publish();
+            end(JobState.SUCCEEDED, null);
+        } catch (CancellationException e) {
+            end(JobState.KILLED, failure(ErrorKind.USER, "killed", e.getMessage()));
+        } catch (Exception | Error e) { // without an end the client would wait for ever
+            LOG.debug("{} has failed", watch.job(), e);
+            end(JobState.FAILED, failure(e));
+        }
+    }
+
+    private void enter(JobState state) {
+        watch.checkKilled();
+        watch.show(state, attempts, null);
+    }
+
+    private void end(JobState state, Failure failure) {
+        outputs.clean();
+        watch.show(state, attempts, failure);
+    }
+
+    private static Failure failure(Throwable e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof TaskFailed task) { return Wire.of(Failure.class).decode(task.failure()); }
+            if (cause instanceof RondoException known) { return failure(known.kind(), known.code(), known.getMessage()); }
+        }
+        if (e instanceof ExecutionException) {
+            return failure(ErrorKind.RETRYABLE, "spark-failed", "Spark has given up: " + e.getCause().toString().lines().findFirst().orElse(""));
+        }
+        return e instanceof IOException ? failure(ErrorKind.RETRYABLE, "io-failed", e.toString()) : failure(ErrorKind.INTERNAL, "internal", e.toString());
+    }
+
+    private static Failure failure(ErrorKind kind, String code, String message) {
+        return new Failure(kind.name(), code, message, "", "", "", "");
+    }
+}

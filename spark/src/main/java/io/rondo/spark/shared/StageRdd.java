@@ -1,0 +1,92 @@
+package io.rondo.spark.shared;
+
+import java.util.Map;
+import java.util.List;
+import java.util.Iterator;
+import java.util.ServiceLoader;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.Collection;
+import org.apache.spark.TaskContext;
+import org.apache.spark.Partition;
+import org.apache.spark.Dependency;
+import org.apache.spark.NarrowDependency;
+import org.apache.spark.SparkContext;
+import org.apache.spark.HashPartitioner;
+import org.apache.spark.rdd.RDD;
+import org.apache.spark.api.java.JavaPairRDD;
+import scala.Tuple2;
+import scala.collection.immutable.Seq;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.reflect.ClassTag;
+
+/** A stage as an RDD: a partition is a task, and its elements are the blocks of the task's map output. */
+public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
+    private static final long serialVersionUID = 1L;
+
+    private final StageWork work;
+    private final Map<Integer, Exchange> inputs;
+    private final transient List<List<String>> hosts;
+
+    /**
+     * @param hosts for each task, those that have its input
+     * @param inputs by the numbers of the stages
+     */
+    public StageRdd(SparkContext spark, StageWork work, List<List<String>> hosts, Map<Integer, Exchange> inputs) {
+        super(spark, seq(List.<Dependency<?>>copyOf(inputs.values())), ClassTag.apply(Tuple2.class));
+        this.work = work;
+        this.hosts = hosts;
+        this.inputs = inputs;
+    }
+
+    /**
+     * The map outputs of a stage behind one shuffle of Spark, with a partition for each segment. It holds all shuffles that
+     * the stage sends, so the stage runs once however many stages read it.
+     */
+    public static final class Exchange extends NarrowDependency<Tuple2<Integer, byte[]>> {
+        private static final long serialVersionUID = 1L;
+
+        private final Partition[] segments;
+
+        public Exchange(StageRdd stage, int segments) {
+            super(JavaPairRDD.fromJavaRDD(stage.toJavaRDD()).partitionBy(new HashPartitioner(segments)).rdd());
+            this.segments = rdd().partitions();
+        }
+
+        /** A task asks for its segments as it runs. Spark would use the answer only to place it. */
+        @Override
+        public Seq<Object> getParents(int task) { return seq(List.of()); }
+
+        private Iterator<Tuple2<Integer, byte[]>> read(int segment, TaskContext context) {
+            return CollectionConverters.asJava(rdd().iterator(segments[segment], context));
+        }
+    }
+
+    /** An RDD with the tasks of all these stages, so that Spark runs them side by side. */
+public static RDD<?> unionOf(SparkContext spark, Collection<StageRdd> stages) {
+return spark.union(seq(List.<RDD<Tuple2<Integer, byte[]>>>copyOf(stages)), ClassTag.apply(Tuple2.class));
+}
+
+private record Task(int index) implements Partition {}
+
+    /** The runner is loaded with the first task of a process. */
+    private static final class Loaded {
+        static final StageRunner RUNNER = ServiceLoader.load(StageRunner.class, EngineLoader.INSTANCE).findFirst().orElseThrow();
+    }
+
+    @Override
+    public Partition[] getPartitions() {
+        return IntStream.range(0, hosts.size()).mapToObj(Task::new).toArray(Partition[]::new);
+    }
+
+    @Override
+    public Seq<String> getPreferredLocations(Partition task) { return seq(hosts.get(task.index())); }
+
+    @Override
+    public scala.collection.Iterator<Tuple2<Integer, byte[]>> compute(Partition task, TaskContext context) {
+        StageRunner.Inputs earlier = (stage, segment) -> Optional.ofNullable(inputs.get(stage)).map(input -> input.read(segment, context));
+        return CollectionConverters.asScala(Loaded.RUNNER.run(work, task.index(), earlier, context));
+    }
+
+    private static <T> Seq<T> seq(List<T> list) { return CollectionConverters.asScala(list).toList(); }
+}

@@ -1,0 +1,17 @@
+package io.rondo.spark.shared;
+
+import java.util.Map;
+import java.io.Serializable;
+import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.util.CollectionAccumulator;
+import org.apache.spark.util.SerializableConfiguration;
+
+/**
+ * What all tasks of a stage are sent. Stages are named by the numbers in the ids of attempts.
+ *
+ * @param description of the job, encoded
+ * @param choices of the planning stages that this one awaits
+ * @param results takes the encoded result of each attempt that succeeds
+ */
+public record StageWork(String job, int stage, Broadcast<byte[]> description, Broadcast<SerializableConfiguration> hadoop,
+        Map<Integer, byte[]> choices, CollectionAccumulator<byte[]> results) implements Serializable {}

@@ -1,0 +1,73 @@
+package io.rondo.spark.task;
+
+import io.rondo.spark.shared.TaskFailed;
+import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import java.util.Iterator;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.base.lifecycle.Closer;
+import java.io.IOException;
+import io.rondo.worker.attempt.JobCode;
+import io.rondo.spark.shared.StageRunner;
+import io.rondo.base.disk.Disk;
+import io.rondo.worker.segment.MapOutput;
+import java.nio.file.Path;
+import io.rondo.worker.resources.WorkerMemory;
+import java.util.Optional;
+import java.io.UncheckedIOException;
+import io.rondo.spark.shared.StageWork;
+import java.io.File;
+import io.rondo.base.wire.Wire;
+import java.util.Collections;
+import org.apache.spark.TaskContext;
+import org.apache.spark.SparkEnv;
+import org.apache.spark.SparkFiles;
+import org.apache.spark.util.TaskCompletionListener;
+import scala.Tuple2;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+
+/** Holds what the tasks of an executor share: the jobs' code, memory and scratch directories. */
+public final class ExecutorRunner implements StageRunner {
+    /** Spark keeps 60 % of the heap for its own buffers, and the job's code needs some. */
+    private static final double MEMORY_SHARE = 0.25;
+
+    private final SparkEnv spark = SparkEnv.get();
+    private final LoadedJobs jobs = new LoadedJobs();
+    private final WorkerMemory memory = new WorkerMemory((long) (Runtime.getRuntime().maxMemory() * MEMORY_SHARE),
+            spark.conf().getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors()));
+
+    @Override
+    public Iterator<Tuple2<Integer, byte[]>> run(StageWork work, int task, Inputs inputs, TaskContext context) {
+        // Spark's attempt number begins anew when a stage is computed again, so it cannot name private files.
+        AttemptId id = new AttemptId(work.job(), work.stage(), task, Math.toIntExact(context.taskAttemptId()));
+        File[] disks = spark.blockManager().diskBlockManager().localDirs();
+        Path scratch = disks[id.attempt() % disks.length].toPath().resolve("rondo-" + id.attempt());
+        Closer parts = new Closer();
+        context.addTaskCompletionListener((TaskCompletionListener) ended -> parts.close());
+        parts.add(() -> Disk.deleteTree(scratch));
+        try {
+            JobCode code = jobs.acquire(work.job(), () -> load(work));
+            parts.add(() -> jobs.release(work.job()));
+            SparkAttempt attempt = new SparkAttempt(id, work, inputs, context, scratch, memory);
+            TaskResult result = attempt.run(code);
+            if (result.report() instanceof Report.Failed failed) { throw failure(failed); }
+            work.results().add(TaskResult.WIRE.encode(result));
+            Optional<MapOutput> output = attempt.find(id);
+            return output.isPresent() ? parts.add(new OutputBlocks(task, output.get())) : Collections.emptyIterator();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private JobCode load(StageWork work) throws IOException {
+        JobDescription job = JobDescription.WIRE.decode(work.description().value());
+        return JobCode.of(job.submission(), job.file(), artifact -> spark.executorId().equals("driver")
+                ? LocalStorage.path(artifact.uri()) : Path.of(SparkFiles.get(JobDescription.shippedName(artifact))));
+    }
+
+    private TaskFailed failure(Report.Failed failed) {
+        String executor = "Spark's executor " + spark.executorId() + " on " + spark.blockManager().blockManagerId().host();
+        Failure failure = new Failure(failed.kind().name(), failed.code(), failed.message(), failed.where(), failed.attempt().toString(), executor, "");
+        return new TaskFailed(failed.message(), Wire.of(Failure.class).encode(failure));
+    }
+}
