@@ -1,5 +1,6 @@
 package io.rondo.benchmarks;
 
+import java.util.Locale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,7 @@ final class BenchmarkTable {
             "sort",
             "secondarysort",
             "join",
-            "invertedindex",
-            "files",
+            "invertedindex", "pagerank", "files",
             "skew-even",
             "skew-half",
             "skew-partition",
@@ -77,7 +77,8 @@ final class BenchmarkTable {
                 withSpark(name, "The latest reading of each station.", inputs.readings(scaled(GIGABYTE)));
             case "invertedindex" -> withSpark(name, "The documents of each word.", inputs.documents(scaled(GIGABYTE)));
             case "join" -> join();
-            case "files" -> files();
+            case "pagerank" -> pageRank();
+case "files" -> files();
             case "skew-even" -> skew(name, false);
             case "skew-half" -> skew(name, true);
             case "skew-partition" -> skewedPartition(name);
@@ -239,7 +240,14 @@ final class BenchmarkTable {
                 List.of(systems.rondo("Rondo", "join", known, orders), systems.spark("join", known, orders)));
     }
 
-    private BenchmarkRow files() throws IOException {
+    private BenchmarkRow pageRank() throws IOException {
+long edges = scaled(10_000_000);
+Path input = inputs.edges(edges);
+return new BenchmarkRow("pagerank", String.format(Locale.ROOT, "PageRank, 10 iterations on %,d edges.", edges), "a third of Spark's time", false, true,
+List.of(systems.rondo("Rondo", "pagerank", input).withArgument("10"), systems.spark("pagerank", input).withArgument("10")));
+}
+
+private BenchmarkRow files() throws IOException {
         Path one = inputs.text(scaled(GIGABYTE));
         return new BenchmarkRow(
                 "files",

@@ -1,5 +1,6 @@
 package io.rondo.benchmarks;
 
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,4 +14,7 @@ record Contender(String system, boolean slow, List<String> command, Path output)
     Contender {
         command = List.copyOf(command);
     }
+
+/** The same with one more argument, after the output. */
+Contender withArgument(String argument) { return new Contender(system, slow, Stream.concat(command.stream(), Stream.of(argument)).toList(), output); }
 }

@@ -39,6 +39,9 @@ public final class SparkJobs {
                 .set("spark.driver.host", "127.0.0.1")
                 .set("spark.driver.bindAddress", "127.0.0.1")
                 .set("spark.local.dir", System.getProperty("java.io.tmpdir"));
+        if (args[0].equals("pagerank")) { // as Spark's tuning guide advises for jobs that shuffle much
+            conf.set("spark.serializer", "org.apache.spark.serializer.KryoSerializer");
+        }
         try (JavaSparkContext spark = new JavaSparkContext(conf)) {
             String in = args[1];
             String out = args[args.length - 1];
@@ -49,6 +52,7 @@ public final class SparkJobs {
                 case "secondarysort" -> secondarySort(spark, in, out);
                 case "join" -> join(spark, in, args[2], out);
                 case "invertedindex" -> invertedIndex(spark, in, out);
+                case "pagerank" -> save(SparkPageRank.ranks(pairs(spark, in), Integer.parseInt(args[3]), REDUCERS), args[2]);
                 default -> throw new IllegalArgumentException("no program " + args[0]);
             }
         }
