@@ -97,6 +97,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/rondo-spark.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
                   <!-- Only Rondo's daemons need these. -->

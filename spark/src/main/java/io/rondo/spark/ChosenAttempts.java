@@ -1,19 +1,20 @@
 package io.rondo.spark;
 
 import io.rondo.base.error.RondoException;
-import java.util.List;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import java.util.HashMap;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.spark.task.TaskResult;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.Objects;
-import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+
 /**
  * Chooses the first attempt of each task that succeeds. Only its counters and files count, however often Spark computes
  * the task. For one thread.
@@ -27,34 +28,51 @@ final class ChosenAttempts {
     /** Throws if the task has given other records before, since later stages may have read parts of both. */
     void add(TaskResult result) {
         AttemptId id = result.report().attempt();
-        TaskResult first = chosen.computeIfAbsent(id.stage(), stage -> new HashMap<>()).putIfAbsent(id.task(), result);
+        TaskResult first =
+                chosen.computeIfAbsent(id.stage(), stage -> new HashMap<>()).putIfAbsent(id.task(), result);
         if (first == null) {
             result.counters().forEach((name, value) -> counters.merge(name, value, Long::sum));
         } else if (first.digest() != result.digest()) {
-            throw RondoException.user("non-deterministic", "Spark ran a task again, as " + id.name() + ", and it gave other records than before. Jobs must give the same"
-                + " output for the same input: look for random numbers, the time, or the order of a HashMap.");
+            throw RondoException.user(
+                    "non-deterministic",
+                    "Spark ran a task again, as " + id.name()
+                            + ", and it gave other records than before. Jobs must give the same"
+                            + " output for the same input: look for random numbers, the time, or the order of a HashMap.");
         }
     }
 
-    int done(int stage) { return chosen.getOrDefault(stage, Map.of()).size(); }
+    int done(int stage) {
+        return chosen.getOrDefault(stage, Map.of()).size();
+    }
 
     /** Empty unless it is a planning stage that is done. */
     Optional<Choice> choice(int stage) {
         return StageKind.of(stage) == StageKind.PLAN && done(stage) > 0
-            ? Optional.of(((Report.Planned) chosen.get(stage).get(0).report()).choice()) : Optional.empty();
+                ? Optional.of(((Report.Planned) chosen.get(stage).get(0).report()).choice())
+                : Optional.empty();
     }
 
     boolean skipped(StageSpec stage) {
-        return stage.awaits().stream().flatMap(planning -> choice(planning).stream()).anyMatch(choice -> choice.skipped().contains(stage.number()));
+        return stage.awaits().stream()
+                .flatMap(planning -> choice(planning).stream())
+                .anyMatch(choice -> choice.skipped().contains(stage.number()));
     }
 
     /** The tasks that the stage has after the choices so far. */
-    int tasks(StageSpec stage) { return skipped(stage) ? 0 : stage.tasks(); }
+    int tasks(StageSpec stage) {
+        return skipped(stage) ? 0 : stage.tasks();
+    }
 
-    Map<String, Long> counters() { return new TreeMap<>(counters); }
+    Map<String, Long> counters() {
+        return new TreeMap<>(counters);
+    }
 
     List<PrivateFile> files(int output) {
-        return chosen.values().stream().flatMap(tasks -> tasks.values().stream()).map(TaskResult::manifest)
-            .filter(Objects::nonNull).flatMap(manifest -> manifest.files(output).stream()).toList();
+        return chosen.values().stream()
+                .flatMap(tasks -> tasks.values().stream())
+                .map(TaskResult::manifest)
+                .filter(Objects::nonNull)
+                .flatMap(manifest -> manifest.files(output).stream())
+                .toList();
     }
 }

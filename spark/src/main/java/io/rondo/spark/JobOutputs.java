@@ -1,17 +1,18 @@
 package io.rondo.spark;
 
-import io.rondo.base.error.RondoException;
 import io.rondo.base.error.ErrorKind;
-import org.slf4j.Logger;
-import java.util.List;
+import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
-import java.util.stream.IntStream;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.util.List;
 import java.util.stream.Collectors;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Commits a job's outputs from the driver, by the steps that workers take for foreign outputs. For one thread. */
 final class JobOutputs {
     private static final Logger LOG = LoggerFactory.getLogger(JobOutputs.class);
@@ -26,7 +27,9 @@ final class JobOutputs {
     JobOutputs(String job, JobSubmission submission, Storages storages) {
         ForeignOutput.Owner owner = new ForeignOutput.Owner(submission.submission(), job);
         this.targets = submission.outputs();
-        this.outputs = targets.stream().map(target -> new ForeignOutput(storages.output(target.uri()), target, owner)).toList();
+        this.outputs = targets.stream()
+                .map(target -> new ForeignOutput(storages.output(target.uri()), target, owner))
+                .toList();
     }
 
     void reserve() {
@@ -35,13 +38,19 @@ final class JobOutputs {
             try {
                 outputs.get(i).reserve();
             } catch (IOException e) {
-                throw new RondoException(ErrorKind.USER, "output-unusable", "The output " + targets.get(i).uri() + " cannot be written: " + e, e);
+                throw new RondoException(
+                        ErrorKind.USER,
+                        "output-unusable",
+                        "The output " + targets.get(i).uri() + " cannot be written: " + e,
+                        e);
             }
         }
     }
 
     void prepare(ChosenAttempts attempts) throws IOException {
-        for (int i = 0; i < outputs.size(); i++) { outputs.get(i).prepare(attempts.files(i), attempts.counters()); }
+        for (int i = 0; i < outputs.size(); i++) {
+            outputs.get(i).prepare(attempts.files(i), attempts.counters());
+        }
     }
 
     /** What cannot be published is kept, since an output that it was to replace may have been moved aside. */
@@ -51,16 +60,26 @@ final class JobOutputs {
                 outputs.get(removable).publish();
             } catch (IOException | RondoException e) {
                 String why = e instanceof RondoException ? "something is in its place" : e.toString();
-                String renames = IntStream.range(removable, outputs.size()).mapToObj(i -> "\n  " + outputs.get(i).ready() + " to " + targets.get(i).uri()).collect(Collectors.joining());
-                throw new RondoException(ErrorKind.RESOURCE, "publication-failed", "All outputs are complete, but " + targets.get(removable).uri() + " cannot be published: " + why
-                    + ". Rename these, and then remove the hidden directories beside them:" + renames, e);
+                String renames = IntStream.range(removable, outputs.size())
+                        .mapToObj(i -> "\n  " + outputs.get(i).ready() + " to "
+                                + targets.get(i).uri())
+                        .collect(Collectors.joining());
+                throw new RondoException(
+                        ErrorKind.RESOURCE,
+                        "publication-failed",
+                        "All outputs are complete, but "
+                                + targets.get(removable).uri() + " cannot be published: " + why
+                                + ". Rename these, and then remove the hidden directories beside them:" + renames,
+                        e);
             }
         }
     }
 
     /** Removes the hidden directories. A failure is only logged. */
     void clean() {
-        for (int i = 0; i < removable; i++) { clean(i); }
+        for (int i = 0; i < removable; i++) {
+            clean(i);
+        }
     }
 
     private void clean(int output) {
@@ -73,6 +92,9 @@ final class JobOutputs {
                 last = e;
             }
         }
-        LOG.warn("Hidden directories may be left beside {}: {}", targets.get(output).uri(), last.toString());
+        LOG.warn(
+                "Hidden directories may be left beside {}: {}",
+                targets.get(output).uri(),
+                last.toString());
     }
 }

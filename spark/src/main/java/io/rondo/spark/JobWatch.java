@@ -1,15 +1,15 @@
 package io.rondo.spark;
 
-import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
-import java.util.List;
-import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
-import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import java.util.concurrent.CancellationException;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
+import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** What a job's thread and its clients tell each other: the status, and the wish to kill it. Thread-safe. */
 final class JobWatch {
@@ -28,38 +28,71 @@ final class JobWatch {
         show(JobState.RESERVING, new ChosenAttempts(), null);
     }
 
-    String job() { return job; }
+    String job() {
+        return job;
+    }
 
     /** @param failure null unless the job fails */
     synchronized void show(JobState state, ChosenAttempts attempts, Failure failure) {
         List<StageSpec> stages = submission.stages();
-        status = new JobStatus(job, version++, submission.name(), submission.user(), state, submitted,
-            state.isFinal() ? System.currentTimeMillis() : 0,
-            progress(stages.stream().filter(stage -> stage.kind() == StageKind.MAP).toList(), attempts),
-            progress(stages.stream().filter(stage -> stage.kind() != StageKind.MAP).toList(), attempts),
-            failure, note, attempts.counters(),
-            stages.stream().map(stage -> new StageStatus(StageKind.nameOf(stage.number()), stage.steps(), progress(List.of(stage), attempts), attempts.skipped(stage))).toList());
+        status = new JobStatus(
+                job,
+                version++,
+                submission.name(),
+                submission.user(),
+                state,
+                submitted,
+                state.isFinal() ? System.currentTimeMillis() : 0,
+                progress(
+                        stages.stream()
+                                .filter(stage -> stage.kind() == StageKind.MAP)
+                                .toList(),
+                        attempts),
+                progress(
+                        stages.stream()
+                                .filter(stage -> stage.kind() != StageKind.MAP)
+                                .toList(),
+                        attempts),
+                failure,
+                note,
+                attempts.counters(),
+                stages.stream()
+                        .map(stage -> new StageStatus(
+                                StageKind.nameOf(stage.number()),
+                                stage.steps(),
+                                progress(List.of(stage), attempts),
+                                attempts.skipped(stage)))
+                        .toList());
         notifyAll();
     }
 
     /** Only Spark's own pages know the tasks that run. */
     private static StageProgress progress(List<StageSpec> stages, ChosenAttempts attempts) {
         int tasks = stages.stream().mapToInt(attempts::tasks).sum();
-        int done = stages.stream().mapToInt(stage -> attempts.done(stage.number())).sum();
+        int done =
+                stages.stream().mapToInt(stage -> attempts.done(stage.number())).sum();
         return new StageProgress(tasks, 0, done, tasks == 0 ? 1 : (double) done / tasks);
     }
 
     synchronized JobStatus await(long known, long millis) throws InterruptedException {
-        if (status.version() <= known && millis > 0) { wait(millis); }
+        if (status.version() <= known && millis > 0) {
+            wait(millis);
+        }
         return status;
     }
 
-    synchronized boolean ended() { return status.state().isFinal(); }
+    synchronized boolean ended() {
+        return status.state().isFinal();
+    }
 
-    void kill(String reason) { killReason = reason; }
+    void kill(String reason) {
+        killReason = reason;
+    }
 
     /** Throws a CancellationException with the reason if the job is to be killed. */
     void checkKilled() {
-        if (killReason != null) { throw new CancellationException(killReason); }
+        if (killReason != null) {
+            throw new CancellationException(killReason);
+        }
     }
 }

@@ -1,16 +1,16 @@
 package io.rondo.spark;
 
 import io.rondo.base.error.RondoException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.hadoop.fs.permission.FsPermission;
+import io.rondo.client.engine.TemporaryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import io.rondo.client.engine.TemporaryDirectory;
 import java.util.UUID;
-import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A temporary directory on a file system that all executors see. */
 record SharedDirectory(FileSystem system, Path path) implements TemporaryDirectory {
@@ -25,7 +25,10 @@ record SharedDirectory(FileSystem system, Path path) implements TemporaryDirecto
         try {
             FileSystem system = parent.getFileSystem(spark.hadoopConfiguration());
             if (!spark.getConf().contains(PARENT) && system.getUri().getScheme().equals("file")) {
-                throw RondoException.user("setting-missing", "The workflow stores records between its jobs. Name a directory that all executors see in Spark's setting " + PARENT + ".");
+                throw RondoException.user(
+                        "setting-missing",
+                        "The workflow stores records between its jobs. Name a directory that all executors see in Spark's setting "
+                                + PARENT + ".");
             }
             Path path = system.makeQualified(new Path(parent, "rondo-client-" + UUID.randomUUID()));
             system.mkdirs(path, new FsPermission("700"));
@@ -35,11 +38,20 @@ record SharedDirectory(FileSystem system, Path path) implements TemporaryDirecto
         }
     }
 
-    @Override public String output(String name) { return new Path(path, name).toString(); }
+    @Override
+    public String output(String name) {
+        return new Path(path, name).toString();
+    }
 
-    @Override public void remove(String name) { delete(new Path(path, name)); }
+    @Override
+    public void remove(String name) {
+        delete(new Path(path, name));
+    }
 
-    @Override public void close() { delete(path); }
+    @Override
+    public void close() {
+        delete(path);
+    }
 
     private void delete(Path directory) {
         try {

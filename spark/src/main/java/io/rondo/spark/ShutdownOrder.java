@@ -24,7 +24,9 @@ final class ShutdownOrder implements AutoCloseable {
     @Override
     public void close() {
         jobsEnded.countDown();
-        if (hooks.isShutdownInProgress()) { await(sparkEnded); }
+        if (hooks.isShutdownInProgress()) {
+            await(sparkEnded);
+        }
     }
 
     private static void await(CountDownLatch latch) {

@@ -1,26 +1,26 @@
 package io.rondo.spark;
 
-import io.rondo.dfs.storage.LocalStorage;
-import io.rondo.base.error.RondoException;
-import io.rondo.base.error.ErrorKind;
-import io.rondo.client.engine.LocalDirectory;
-import io.rondo.dfs.storage.Storages;
-import io.rondo.base.lifecycle.Closer;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.rondo.spark.shared.StageRdd;
-import java.nio.file.Files;
-import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.base.error.ErrorCode;
-import java.io.UncheckedIOException;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
-import io.rondo.spark.task.SparkStorages;
+import io.rondo.client.engine.LocalDirectory;
+import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.spark.shared.SparkMain;
+import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.task.JobDescription;
+import io.rondo.spark.task.SparkStorages;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.spark.SparkConf;
+import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
-import org.apache.spark.api.java.JavaSparkContext;
 
 /** The application in Spark that all jobs of an engine share. Thread-safe. */
 final class SparkDriver implements AutoCloseable {
@@ -45,7 +45,9 @@ final class SparkDriver implements AutoCloseable {
     static SparkDriver start() {
         SparkConf conf = new SparkConf();
         String master = conf.get("spark.master");
-        if (conf.get("spark.app.name").equals(SparkMain.class.getName())) { conf.setAppName("Rondo"); }
+        if (conf.get("spark.app.name").equals(SparkMain.class.getName())) {
+            conf.setAppName("Rondo");
+        }
         if (onOneMachine(master)) { // as all of Rondo, it then listens to no other machine
             conf.setIfMissing("spark.driver.host", "127.0.0.1").setIfMissing("spark.ui.enabled", "false");
         }
@@ -55,22 +57,37 @@ final class SparkDriver implements AutoCloseable {
         try {
             return new SparkDriver(new JavaSparkContext(conf));
         } catch (Exception e) { // Scala declares no exceptions
-            throw new RondoException(ErrorKind.RETRYABLE, ErrorCode.NO_CLUSTER, "Spark does not start with the master " + master + ": " + e.toString().lines().findFirst().orElse(""), e);
+            throw new RondoException(
+                    ErrorKind.RETRYABLE,
+                    ErrorCode.NO_CLUSTER,
+                    "Spark does not start with the master " + master + ": "
+                            + e.toString().lines().findFirst().orElse(""),
+                    e);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static boolean onOneMachine(String master) { return master.startsWith("local"); }
+    private static boolean onOneMachine(String master) {
+        return master.startsWith("local");
+    }
 
     /** Whether executors see the driver's files. */
-    boolean onOneMachine() { return onOneMachine(spark.master()); }
+    boolean onOneMachine() {
+        return onOneMachine(spark.master());
+    }
 
-    JavaSparkContext spark() { return spark; }
+    JavaSparkContext spark() {
+        return spark;
+    }
 
-    Broadcast<SerializableConfiguration> hadoop() { return hadoop; }
+    Broadcast<SerializableConfiguration> hadoop() {
+        return hadoop;
+    }
 
-    Storages storages() { return storages; }
+    Storages storages() {
+        return storages;
+    }
 
     /** Runs work that calls Spark on a new thread. */
     void execute(Runnable work) {
@@ -82,7 +99,9 @@ final class SparkDriver implements AutoCloseable {
     /** Brings a file to all executors. It is copied, since even executors that start after its job ask for it. */
     synchronized void ship(Artifact artifact) {
         Path copy = shipped.resolve(JobDescription.shippedName(artifact));
-        if (spark.isLocal() || Files.exists(copy)) { return; }
+        if (spark.isLocal() || Files.exists(copy)) {
+            return;
+        }
         try {
             Files.copy(LocalStorage.path(artifact.uri()), copy);
         } catch (IOException e) {
@@ -92,5 +111,7 @@ final class SparkDriver implements AutoCloseable {
     }
 
     @Override
-    public void close() { parts.close(); }
+    public void close() {
+        parts.close();
+    }
 }

@@ -1,31 +1,33 @@
 package io.rondo.spark;
 
-import io.rondo.base.error.RondoException;
-import io.rondo.base.error.ErrorKind;
-import java.util.LinkedHashMap;
-import io.rondo.client.engine.LocalDirectory;
-import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
-import io.rondo.client.engine.EngineProvider;
-import io.rondo.jobmaster.client.submit.PathResolution;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.plan.storage.Storage;
-import io.rondo.client.engine.Engine;
-import java.util.Map;
-import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.base.config.Settings;
-import io.rondo.jobmaster.client.submit.Artifacts;
-import io.rondo.jobmaster.client.submit.ReducerCount;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.spark.task.SparkStorages;
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.EngineProvider;
+import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.TemporaryDirectory;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.submit.Artifacts;
+import io.rondo.jobmaster.client.submit.JobPlanner;
+import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
+import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.jobmaster.client.submit.JobPreparation.Request;
+import io.rondo.jobmaster.client.submit.PathResolution;
+import io.rondo.jobmaster.client.submit.ReducerCount;
+import io.rondo.plan.storage.Storage;
+import io.rondo.spark.task.SparkStorages;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Runs jobs in one application of Spark, whose driver is this process. Closing it kills its jobs. */
 public final class SparkEngine implements Engine {
     private static final int MAX_HISTORY = 1_000;
-    private static final String SEVERAL_OUTPUTS = "On Spark each output appears whole, but several are not one decision: if this process dies between their renames, only some are there.";
+    private static final String SEVERAL_OUTPUTS =
+            "On Spark each output appears whole, but several are not one decision: if this process dies between their renames, only some are there.";
 
     private final Settings settings;
     private final SparkDriver driver = SparkDriver.start();
@@ -33,38 +35,71 @@ public final class SparkEngine implements Engine {
     private long started;
     private boolean toldOfSeveralOutputs;
 
-    private SparkEngine(Settings settings) { this.settings = settings; }
+    private SparkEngine(Settings settings) {
+        this.settings = settings;
+    }
 
     /** Offers the engine to {@code bin/submit}. */
     public static final class Provider implements EngineProvider {
-        @Override public String name() { return "spark"; }
+        @Override
+        public String name() {
+            return "spark";
+        }
 
-        @Override public Engine start(Settings settings) { return new SparkEngine(settings); }
+        @Override
+        public Engine start(Settings settings) {
+            return new SparkEngine(settings);
+        }
     }
 
-    @Override public Settings settings() { return settings; }
+    @Override
+    public Settings settings() {
+        return settings;
+    }
 
     /** Executors have the driver's class path, even in other processes. */
-    @Override public boolean embedded() { return true; }
+    @Override
+    public boolean embedded() {
+        return true;
+    }
 
-    @Override public PathResolution paths() { return new PathResolution(driver.onOneMachine()); }
+    @Override
+    public PathResolution paths() {
+        return new PathResolution(driver.onOneMachine());
+    }
 
-    @Override public Storage storage(String uri) { return driver.storages().of(uri); }
+    @Override
+    public Storage storage(String uri) {
+        return driver.storages().of(uri);
+    }
 
     @Override
     public PreparedJob prepare(Request request) {
         PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()));
         JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true));
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
-            throw RondoException.user("engine-unfit", "The job forbids speculative attempts, which Spark cannot stop for one job. Set spark.speculation=false.");
+            throw RondoException.user(
+                    "engine-unfit",
+                    "The job forbids speculative attempts, which Spark cannot stop for one job. Set spark.speculation=false.");
         }
         submission.code().jars().forEach(driver::ship);
         return new PreparedJob(submission.outputs(), () -> start(planned, submission));
     }
 
     private static Request withSlots(Request request, int slots) {
-        ReducerCount reducers = new ReducerCount(request.reducers().given(), Math.max(slots, request.reducers().slots()));
-        return new Request(request.program(), request.jars(), request.arguments(), request.libraries(), request.files(), request.settings(), request.overwrite(), request.splitBytes(), reducers, request.user());
+        ReducerCount reducers = new ReducerCount(
+                request.reducers().given(), Math.max(slots, request.reducers().slots()));
+        return new Request(
+                request.program(),
+                request.jars(),
+                request.arguments(),
+                request.libraries(),
+                request.files(),
+                request.settings(),
+                request.overwrite(),
+                request.splitBytes(),
+                reducers,
+                request.user());
     }
 
     private PlannedJob plan(Request request) {
@@ -87,8 +122,11 @@ public final class SparkEngine implements Engine {
     /** The usual advice for these refusals is to use the store. */
     private static RondoException withAdviceForSpark(RondoException e) {
         return switch (e.code()) {
-            case "path-local" -> RondoException.user(e.code(), "A path without a scheme is a file of this machine, which Spark's executors do not see."
-                + " Write hdfs:/…, or file:/… for a directory that every executor sees.");
+            case "path-local" ->
+                RondoException.user(
+                        e.code(),
+                        "A path without a scheme is a file of this machine, which Spark's executors do not see."
+                                + " Write hdfs:/…, or file:/… for a directory that every executor sees.");
             case "other-cluster" -> RondoException.user(e.code(), SparkStorages.NO_STORE);
             default -> e;
         };
@@ -108,7 +146,9 @@ public final class SparkEngine implements Engine {
     }
 
     private synchronized JobWatch find(String job) {
-        if (!jobs.containsKey(job)) { throw RondoException.user("no-such-job", "This application of Spark knows no job " + job + "."); }
+        if (!jobs.containsKey(job)) {
+            throw RondoException.user(ErrorCode.NO_SUCH_JOB, "This application of Spark knows no job " + job + ".");
+        }
         return jobs.get(job);
     }
 
@@ -118,15 +158,21 @@ public final class SparkEngine implements Engine {
             return find(job).await(known, millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RondoException(ErrorKind.RETRYABLE, "interrupted", "The wait for " + job + " was interrupted.", e);
+            throw new RondoException(
+                    ErrorKind.RETRYABLE, "interrupted", "The wait for " + job + " was interrupted.", e);
         }
     }
 
-    @Override public void kill(String job, String reason) { find(job).kill(reason); }
+    @Override
+    public void kill(String job, String reason) {
+        find(job).kill(reason);
+    }
 
     @Override
     public TemporaryDirectory temporaryDirectory() {
-        return driver.onOneMachine() && !driver.spark().getConf().contains(SharedDirectory.PARENT) ? LocalDirectory.make() : SharedDirectory.make(driver.spark());
+        return driver.onOneMachine() && !driver.spark().getConf().contains(SharedDirectory.PARENT)
+                ? LocalDirectory.make()
+                : SharedDirectory.make(driver.spark());
     }
 
     @Override

@@ -1,18 +1,19 @@
 package io.rondo.spark;
 
-import io.rondo.spark.shared.TaskFailed;
-import io.rondo.base.error.RondoException;
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
-import org.slf4j.Logger;
-import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
-import java.io.IOException;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import org.slf4j.LoggerFactory;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.CancellationException;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
+import io.rondo.spark.shared.TaskFailed;
+import java.io.IOException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes one job from the reservation of its outputs to its end, on a thread of its own. */
 final class SparkJob implements Runnable {
@@ -45,7 +46,7 @@ final class SparkJob implements Runnable {
             outputs.publish();
             end(JobState.SUCCEEDED, null);
         } catch (CancellationException e) {
-            end(JobState.KILLED, failure(ErrorKind.USER, "killed", e.getMessage()));
+            end(JobState.KILLED, failure(ErrorKind.USER, ErrorCode.KILLED.text(), e.getMessage()));
         } catch (Exception | Error e) { // without an end the client would wait for ever
             LOG.debug("{} has failed", watch.job(), e);
             end(JobState.FAILED, failure(e));
@@ -64,13 +65,23 @@ final class SparkJob implements Runnable {
 
     private static Failure failure(Throwable e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof TaskFailed task) { return Wire.of(Failure.class).decode(task.failure()); }
-            if (cause instanceof RondoException known) { return failure(known.kind(), known.code(), known.getMessage()); }
+            if (cause instanceof TaskFailed task) {
+                return Wire.of(Failure.class).decode(task.failure());
+            }
+            if (cause instanceof RondoException known) {
+                return failure(known.kind(), known.code(), known.getMessage());
+            }
         }
         if (e instanceof ExecutionException) {
-            return failure(ErrorKind.RETRYABLE, "spark-failed", "Spark has given up: " + e.getCause().toString().lines().findFirst().orElse(""));
+            return failure(
+                    ErrorKind.RETRYABLE,
+                    "spark-failed",
+                    "Spark has given up: "
+                            + e.getCause().toString().lines().findFirst().orElse(""));
         }
-        return e instanceof IOException ? failure(ErrorKind.RETRYABLE, "io-failed", e.toString()) : failure(ErrorKind.INTERNAL, "internal", e.toString());
+        return e instanceof IOException
+                ? failure(ErrorKind.RETRYABLE, "io-failed", e.toString())
+                : failure(ErrorKind.INTERNAL, "internal", e.toString());
     }
 
     private static Failure failure(ErrorKind kind, String code, String message) {

@@ -1,29 +1,29 @@
 package io.rondo.spark;
 
-import java.util.concurrent.Future;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobFile;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.Stage;
+import io.rondo.spark.shared.StageRdd;
+import io.rondo.spark.shared.StageWork;
+import io.rondo.spark.task.JobDescription;
+import io.rondo.spark.task.TaskResult;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
-import io.rondo.jobmaster.client.protocol.StageKind;
-import java.util.stream.IntStream;
-import java.util.HashMap;
-import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.spark.shared.StageRdd;
-import io.rondo.spark.task.TaskResult;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.util.Map;
-import io.rondo.plan.stage.Shuffle;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.rondo.spark.shared.StageWork;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import java.util.concurrent.ExecutionException;
-import io.rondo.spark.task.JobDescription;
-import org.apache.spark.rdd.RDD;
+import java.util.stream.IntStream;
 import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.rdd.RDD;
 import org.apache.spark.util.CollectionAccumulator;
-import io.rondo.plan.stage.Stage;
 
 /**
  * Has Spark compute the stages of one job. Each planning stage is a job of Spark, since its choice shapes what follows, and
@@ -46,13 +46,17 @@ final class StageRun {
 
     private int resultsTaken;
 
-    StageRun(SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
+    StageRun(
+            SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
         this.driver = driver;
         this.planned = planned;
         this.specs = submission.stages();
         this.watch = watch;
         this.attempts = attempts;
-        this.description = driver.spark().broadcast(JobDescription.WIRE.encode(new JobDescription(submission, new JobFile(planned.splits(), planned.graph().sizes()))));
+        this.description = driver.spark()
+                .broadcast(JobDescription.WIRE.encode(new JobDescription(
+                        submission,
+                        new JobFile(planned.splits(), planned.graph().sizes()))));
         this.results = driver.spark().sc().collectionAccumulator();
     }
 
@@ -61,35 +65,62 @@ final class StageRun {
         driver.spark().setJobGroup(watch.job(), planned.plan().name(), true);
         for (Stage stage : planned.graph().stages()) {
             StageSpec spec = specs.get(stage.index());
-            if (attempts.tasks(spec) == 0) { continue; }
+            if (attempts.tasks(spec) == 0) {
+                continue;
+            }
             StageRdd rdd = rdd(stage, spec);
-            if (stage.kind() == Stage.Kind.PLAN) { compute(rdd); } else { unread.put(spec.number(), rdd); }
+            if (stage.kind() == Stage.Kind.PLAN) {
+                compute(rdd);
+            } else {
+                unread.put(spec.number(), rdd);
+            }
             if (!stage.sends().isEmpty()) {
-                exchanges.put(spec.number(), new StageRdd.Exchange(rdd, stage.sends().stream().mapToInt(Shuffle::partitions).sum()));
+                exchanges.put(
+                        spec.number(),
+                        new StageRdd.Exchange(
+                                rdd,
+                                stage.sends().stream()
+                                        .mapToInt(Shuffle::partitions)
+                                        .sum()));
             }
         }
         compute(StageRdd.unionOf(driver.spark().sc(), unread.values()));
         for (StageSpec spec : specs) {
             if (attempts.done(spec.number()) != attempts.tasks(spec)) {
-                throw new IllegalStateException("Spark has not reported all tasks of " + StageKind.nameOf(spec.number()));
+                throw new IllegalStateException(
+                        "Spark has not reported all tasks of " + StageKind.nameOf(spec.number()));
             }
         }
     }
 
     private StageRdd rdd(Stage stage, StageSpec spec) {
         Map<Integer, StageRdd.Exchange> inputs = new HashMap<>(exchanges);
-        inputs.keySet().removeIf(other -> !spec.reads().contains(other) && !spec.awaits().contains(other));
+        inputs.keySet()
+                .removeIf(
+                        other -> !spec.reads().contains(other) && !spec.awaits().contains(other));
         unread.keySet().removeAll(inputs.keySet());
         Map<Integer, byte[]> choices = new HashMap<>();
-        for (int awaited : spec.awaits()) { attempts.choice(awaited).ifPresent(choice -> choices.put(awaited, choice.content())); }
+        for (int awaited : spec.awaits()) {
+            attempts.choice(awaited).ifPresent(choice -> choices.put(awaited, choice.content()));
+        }
         driver.spark().setCallSite(StageKind.nameOf(spec.number()) + ": " + stage.steps()); // for Spark's pages
-        return new StageRdd(driver.spark().sc(), new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, results),
-            IntStream.range(0, stage.tasks()).mapToObj(task -> hosts(stage, task)).toList(), inputs);
+        return new StageRdd(
+                driver.spark().sc(),
+                new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, results),
+                IntStream.range(0, stage.tasks())
+                        .mapToObj(task -> hosts(stage, task))
+                        .toList(),
+                inputs);
     }
 
     private List<String> hosts(Stage stage, int task) {
-        if (stage.kind() != Stage.Kind.MAP) { return List.of(); }
-        return planned.splits().get(planned.graph().split(stage, task)).slices().stream().flatMap(slice -> slice.hosts().stream()).distinct().toList();
+        if (stage.kind() != Stage.Kind.MAP) {
+            return List.of();
+        }
+        return planned.splits().get(planned.graph().split(stage, task)).slices().stream()
+                .flatMap(slice -> slice.hosts().stream())
+                .distinct()
+                .toList();
     }
 
     private void compute(RDD<?> rdd) throws ExecutionException, InterruptedException {

@@ -1,11 +1,11 @@
 package io.rondo.benchmarks;
 
-import java.util.Locale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,7 +22,9 @@ final class BenchmarkTable {
             "sort",
             "secondarysort",
             "join",
-            "invertedindex", "pagerank", "files",
+            "invertedindex",
+            "pagerank",
+            "files",
             "skew-even",
             "skew-half",
             "skew-partition",
@@ -78,7 +80,7 @@ final class BenchmarkTable {
             case "invertedindex" -> withSpark(name, "The documents of each word.", inputs.documents(scaled(GIGABYTE)));
             case "join" -> join();
             case "pagerank" -> pageRank();
-case "files" -> files();
+            case "files" -> files();
             case "skew-even" -> skew(name, false);
             case "skew-half" -> skew(name, true);
             case "skew-partition" -> skewedPartition(name);
@@ -241,13 +243,20 @@ case "files" -> files();
     }
 
     private BenchmarkRow pageRank() throws IOException {
-long edges = scaled(10_000_000);
-Path input = inputs.edges(edges);
-return new BenchmarkRow("pagerank", String.format(Locale.ROOT, "PageRank, 10 iterations on %,d edges.", edges), "a third of Spark's time", false, true,
-List.of(systems.rondo("Rondo", "pagerank", input).withArgument("10"), systems.spark("pagerank", input).withArgument("10")));
-}
+        long edges = scaled(10_000_000);
+        Path input = inputs.edges(edges);
+        return new BenchmarkRow(
+                "pagerank",
+                String.format(Locale.ROOT, "PageRank, 10 iterations on %,d edges.", edges),
+                "a third of Spark's time",
+                false,
+                true,
+                List.of(
+                        systems.rondo("Rondo", "pagerank", input).withArgument("10"),
+                        systems.spark("pagerank", input).withArgument("10")));
+    }
 
-private BenchmarkRow files() throws IOException {
+    private BenchmarkRow files() throws IOException {
         Path one = inputs.text(scaled(GIGABYTE));
         return new BenchmarkRow(
                 "files",

@@ -1,8 +1,8 @@
 package io.rondo.benchmarks;
 
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A system's command for the work of a row. It leaves its result in {@code output}, a file or a directory of parts.
@@ -15,6 +15,12 @@ record Contender(String system, boolean slow, List<String> command, Path output)
         command = List.copyOf(command);
     }
 
-/** The same with one more argument, after the output. */
-Contender withArgument(String argument) { return new Contender(system, slow, Stream.concat(command.stream(), Stream.of(argument)).toList(), output); }
+    /** The same with one more argument, after the output. */
+    Contender withArgument(String argument) {
+        return new Contender(
+                system,
+                slow,
+                Stream.concat(command.stream(), Stream.of(argument)).toList(),
+                output);
+    }
 }

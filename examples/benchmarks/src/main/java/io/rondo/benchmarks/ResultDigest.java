@@ -1,10 +1,10 @@
 package io.rondo.benchmarks;
 
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayInputStream;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,20 +31,22 @@ record ResultDigest(long lines, long sum, boolean ordered) {
     }
 
     /** The digest of lines {@code key TAB number}, with each number rounded to a millionth of itself. */
-static ResultDigest rounded(Path output) throws IOException {
-Lines lines = new Lines(false);
-for (Path part : parts(output)) {
-StringBuilder text = new StringBuilder();
-for (String line : Files.readAllLines(part)) {
-int number = line.lastIndexOf('\t') + 1;
-text.append(line, 0, number).append(Math.round(Math.log(Double.parseDouble(line.substring(number))) * 1e6)).append('\n');
-}
-lines.read(new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8)));
-}
-return new ResultDigest(lines.count, lines.sum, true);
-}
+    static ResultDigest rounded(Path output) throws IOException {
+        Lines lines = new Lines(false);
+        for (Path part : parts(output)) {
+            StringBuilder text = new StringBuilder();
+            for (String line : Files.readAllLines(part)) {
+                int number = line.lastIndexOf('\t') + 1;
+                text.append(line, 0, number)
+                        .append(Math.round(Math.log(Double.parseDouble(line.substring(number))) * 1e6))
+                        .append('\n');
+            }
+            lines.read(new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8)));
+        }
+        return new ResultDigest(lines.count, lines.sum, true);
+    }
 
-private static List<Path> parts(Path output) throws IOException {
+    private static List<Path> parts(Path output) throws IOException {
         if (!Files.isDirectory(output)) {
             return List.of(output);
         }

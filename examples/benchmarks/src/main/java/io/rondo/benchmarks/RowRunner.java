@@ -42,7 +42,9 @@ final class RowRunner {
                     Measurement one = MeasuredProcess.run(contender.command(), directory, log);
                     measured.get(contender.system()).add(one);
                     System.err.printf("%s, %s: %.2f s%n", row.name(), contender.system(), one.wallSeconds());
-                    ResultDigest result = row.rounded() ? ResultDigest.rounded(contender.output()) : ResultDigest.of(contender.output(), row.ordered());
+                    ResultDigest result = row.rounded()
+                            ? ResultDigest.rounded(contender.output())
+                            : ResultDigest.of(contender.output(), row.ordered());
                     expected = expected == null ? result : expected;
                     boolean right = result.equals(expected) && result.ordered() && result.lines() > 0;
                     if (!right) {

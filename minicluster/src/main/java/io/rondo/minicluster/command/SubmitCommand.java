@@ -1,6 +1,5 @@
 package io.rondo.minicluster.command;
 
-import io.rondo.client.engine.EngineProvider;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -11,6 +10,7 @@ import io.rondo.client.Rondo;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.EngineProvider;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
@@ -31,7 +31,7 @@ import org.apache.commons.cli.Options;
 /** {@code bin/submit}: runs a program on a cluster, or on a minicluster in this process. */
 public final class SubmitCommand extends Command {
     private static final String EXAMPLES = "examples";
-private static final String SPARK = "spark";
+    private static final String SPARK = "spark";
 
     SubmitCommand() {
         super(
@@ -49,9 +49,10 @@ private static final String SPARK = "spark";
     protected Options options() {
         Options options = new Options();
         options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
-        options.addOption(option("engine", "NAME", "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
-options.addOption(option("master", "URL", "with --engine spark: Spark's master, as for spark-submit"));
-options.addOption(Option.builder("D")
+        options.addOption(option(
+                "engine", "NAME", "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
+        options.addOption(option("master", "URL", "with --engine spark: Spark's master, as for spark-submit"));
+        options.addOption(Option.builder("D")
                 .hasArg()
                 .argName("key=value")
                 .desc("a setting: rondo.… for the engine, anything else for the job")
@@ -89,7 +90,7 @@ options.addOption(Option.builder("D")
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
         boolean spark = onSpark(line);
-Arguments words = words(line.getArgList(), paths(line, "libjars"));
+        Arguments words = words(line.getArgList(), paths(line, "libjars"));
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
         divideSettings(line, engine, job);
@@ -111,7 +112,9 @@ Arguments words = words(line.getArgList(), paths(line, "libjars"));
             } else {
                 checkProgram(LoadedProgram.asProgram(type), line, words);
             }
-            Engine opened = spark ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine)) : open(SettingOptions.with(engine));
+            Engine opened = spark
+                    ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine))
+                    : open(SettingOptions.with(engine));
             ReportingEngine reporting =
                     new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
             try (Rondo rondo = Rondo.on(reporting)) {
@@ -125,18 +128,28 @@ Arguments words = words(line.getArgList(), paths(line, "libjars"));
     }
 
     /** Checks the options that choose the engine. The script has passed the master to Spark, which has started this command. */
-private static boolean onSpark(CommandLine line) {
-String engine = line.getOptionValue("engine", "rondo");
-boolean spark = engine.equals(SPARK);
-if (!spark && !engine.equals("rondo")) { throw new UsageException("--engine takes rondo or spark, not " + engine + ".", null); }
-if (spark && (line.hasOption("cluster") || line.hasOption("detach"))) {
-throw new UsageException("On Spark this process is the driver, so there is neither --cluster nor --detach. --master names Spark's cluster.", null); }
-if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
-throw new UsageException(spark ? "Give --master once, and to spark-submit before the jar." : "--master needs --engine spark. Rondo's masters are named with --cluster.", null); }
-return spark;
-}
+    private static boolean onSpark(CommandLine line) {
+        String engine = line.getOptionValue("engine", "rondo");
+        boolean spark = engine.equals(SPARK);
+        if (!spark && !engine.equals("rondo")) {
+            throw new UsageException("--engine takes rondo or spark, not " + engine + ".", null);
+        }
+        if (spark && (line.hasOption("cluster") || line.hasOption("detach"))) {
+            throw new UsageException(
+                    "On Spark this process is the driver, so there is neither --cluster nor --detach. --master names Spark's cluster.",
+                    null);
+        }
+        if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
+            throw new UsageException(
+                    spark
+                            ? "Give --master once, and to spark-submit before the jar."
+                            : "--master needs --engine spark. Rondo's masters are named with --cluster.",
+                    null);
+        }
+        return spark;
+    }
 
-private static Engine open(Settings settings) {
+    private static Engine open(Settings settings) {
         return settings.has(SettingKey.CLUSTER)
                 ? ClusterEngine.connect(settings)
                 : new EmbeddedEngine.Provider().start(settings);

@@ -1,20 +1,20 @@
 package io.rondo.spark.shared;
 
-import java.util.Map;
-import java.util.List;
-import java.util.Iterator;
-import java.util.ServiceLoader;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.Collection;
-import org.apache.spark.TaskContext;
-import org.apache.spark.Partition;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.IntStream;
 import org.apache.spark.Dependency;
-import org.apache.spark.NarrowDependency;
-import org.apache.spark.SparkContext;
 import org.apache.spark.HashPartitioner;
-import org.apache.spark.rdd.RDD;
+import org.apache.spark.NarrowDependency;
+import org.apache.spark.Partition;
+import org.apache.spark.SparkContext;
+import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaPairRDD;
+import org.apache.spark.rdd.RDD;
 import scala.Tuple2;
 import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
@@ -49,13 +49,17 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
         private final Partition[] segments;
 
         public Exchange(StageRdd stage, int segments) {
-            super(JavaPairRDD.fromJavaRDD(stage.toJavaRDD()).partitionBy(new HashPartitioner(segments)).rdd());
+            super(JavaPairRDD.fromJavaRDD(stage.toJavaRDD())
+                    .partitionBy(new HashPartitioner(segments))
+                    .rdd());
             this.segments = rdd().partitions();
         }
 
         /** A task asks for its segments as it runs. Spark would use the answer only to place it. */
         @Override
-        public Seq<Object> getParents(int task) { return seq(List.of()); }
+        public Seq<Object> getParents(int task) {
+            return seq(List.of());
+        }
 
         private Iterator<Tuple2<Integer, byte[]>> read(int segment, TaskContext context) {
             return CollectionConverters.asJava(rdd().iterator(segments[segment], context));
@@ -63,15 +67,17 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
     }
 
     /** An RDD with the tasks of all these stages, so that Spark runs them side by side. */
-public static RDD<?> unionOf(SparkContext spark, Collection<StageRdd> stages) {
-return spark.union(seq(List.<RDD<Tuple2<Integer, byte[]>>>copyOf(stages)), ClassTag.apply(Tuple2.class));
-}
+    public static RDD<?> unionOf(SparkContext spark, Collection<StageRdd> stages) {
+        return spark.union(seq(List.<RDD<Tuple2<Integer, byte[]>>>copyOf(stages)), ClassTag.apply(Tuple2.class));
+    }
 
-private record Task(int index) implements Partition {}
+    private record Task(int index) implements Partition {}
 
     /** The runner is loaded with the first task of a process. */
     private static final class Loaded {
-        static final StageRunner RUNNER = ServiceLoader.load(StageRunner.class, EngineLoader.INSTANCE).findFirst().orElseThrow();
+        static final StageRunner RUNNER = ServiceLoader.load(StageRunner.class, EngineLoader.INSTANCE)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override
@@ -80,13 +86,18 @@ private record Task(int index) implements Partition {}
     }
 
     @Override
-    public Seq<String> getPreferredLocations(Partition task) { return seq(hosts.get(task.index())); }
+    public Seq<String> getPreferredLocations(Partition task) {
+        return seq(hosts.get(task.index()));
+    }
 
     @Override
     public scala.collection.Iterator<Tuple2<Integer, byte[]>> compute(Partition task, TaskContext context) {
-        StageRunner.Inputs earlier = (stage, segment) -> Optional.ofNullable(inputs.get(stage)).map(input -> input.read(segment, context));
+        StageRunner.Inputs earlier =
+                (stage, segment) -> Optional.ofNullable(inputs.get(stage)).map(input -> input.read(segment, context));
         return CollectionConverters.asScala(Loaded.RUNNER.run(work, task.index(), earlier, context));
     }
 
-    private static <T> Seq<T> seq(List<T> list) { return CollectionConverters.asScala(list).toList(); }
+    private static <T> Seq<T> seq(List<T> list) {
+        return CollectionConverters.asScala(list).toList();
+    }
 }

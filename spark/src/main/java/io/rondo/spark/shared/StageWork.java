@@ -1,7 +1,7 @@
 package io.rondo.spark.shared;
 
-import java.util.Map;
 import java.io.Serializable;
+import java.util.Map;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.CollectionAccumulator;
 import org.apache.spark.util.SerializableConfiguration;
@@ -13,5 +13,11 @@ import org.apache.spark.util.SerializableConfiguration;
  * @param choices of the planning stages that this one awaits
  * @param results takes the encoded result of each attempt that succeeds
  */
-public record StageWork(String job, int stage, Broadcast<byte[]> description, Broadcast<SerializableConfiguration> hadoop,
-        Map<Integer, byte[]> choices, CollectionAccumulator<byte[]> results) implements Serializable {}
+public record StageWork(
+        String job,
+        int stage,
+        Broadcast<byte[]> description,
+        Broadcast<SerializableConfiguration> hadoop,
+        Map<Integer, byte[]> choices,
+        CollectionAccumulator<byte[]> results)
+        implements Serializable {}

@@ -13,5 +13,7 @@ public final class TaskFailed extends RuntimeException {
     }
 
     /** As the job's status has it, encoded. */
-    public byte[] failure() { return failure; }
+    public byte[] failure() {
+        return failure;
+    }
 }

@@ -1,6 +1,7 @@
 package io.rondo.spark.task;
 
 import io.rondo.base.wire.Wire;
+
 /**
  * A piece of a segment in Spark's shuffle. It says where it belongs, since Spark promises no order.
  *

@@ -1,23 +1,24 @@
 package io.rondo.spark.task;
 
-import java.util.List;
-import java.util.function.Consumer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import java.util.function.IntConsumer;
+import io.rondo.spark.shared.StageRunner;
+import io.rondo.worker.resources.WorkerMemory;
+import io.rondo.worker.segment.FileSegmentStream;
+import io.rondo.worker.segment.SegmentSource;
+import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import io.rondo.spark.shared.StageRunner;
-import io.rondo.worker.shuffle.ShuffleReader;
-import java.nio.file.Path;
-import io.rondo.worker.segment.FileSegmentStream;
-import java.nio.file.Files;
-import io.rondo.worker.segment.SegmentSource;
-import io.rondo.worker.resources.WorkerMemory;
-import java.util.Map;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
 /**
  * Puts segments together from the blocks of Spark's shuffle: in memory as far as the attempt has some, and else in one
  * scratch file. The merge verifies their checksums.
@@ -45,27 +46,47 @@ final class BlockReader implements ShuffleReader {
     }
 
     private record InMemory(byte[] bytes) implements Segment {
-        @Override public void put(Block block) { System.arraycopy(block.bytes(), 0, bytes, (int) block.offset(), block.bytes().length); }
+        @Override
+        public void put(Block block) {
+            System.arraycopy(block.bytes(), 0, bytes, (int) block.offset(), block.bytes().length);
+        }
 
-        @Override public long length() { return bytes.length; }
+        @Override
+        public long length() {
+            return bytes.length;
+        }
 
-        @Override public InputStream open() { return new ByteArrayInputStream(bytes); }
+        @Override
+        public InputStream open() {
+            return new ByteArrayInputStream(bytes);
+        }
     }
 
     private record InFile(Path path, RandomAccessFile file, long start, long length) implements Segment {
-        @Override public void put(Block block) throws IOException { file.seek(start + block.offset()); file.write(block.bytes()); }
+        @Override
+        public void put(Block block) throws IOException {
+            file.seek(start + block.offset());
+            file.write(block.bytes());
+        }
 
-        @Override public InputStream open() throws IOException { return new FileSegmentStream(path, start, length); }
+        @Override
+        public InputStream open() throws IOException {
+            return new FileSegmentStream(path, start, length);
+        }
     }
 
     @Override
     public List<SegmentSource> fetch(Wanted wanted, Consumer<Report> reports, IntConsumer progress) throws IOException {
         var blocks = inputs.blocks(wanted.stage(), wanted.segment());
-        if (blocks.isEmpty()) { return List.of(); }
+        if (blocks.isEmpty()) {
+            return List.of();
+        }
         Map<Integer, Segment> segments = new TreeMap<>();
         while (blocks.get().hasNext()) {
             Block block = Block.WIRE.decode(blocks.get().next()._2());
-            if (!segments.containsKey(block.task())) { segments.put(block.task(), allocate(block.segmentLength())); }
+            if (!segments.containsKey(block.task())) {
+                segments.put(block.task(), allocate(block.segmentLength()));
+            }
             segments.get(block.task()).put(block);
             progress.accept(segments.size());
         }
@@ -76,7 +97,9 @@ final class BlockReader implements ShuffleReader {
     }
 
     private Segment allocate(long length) throws IOException {
-        if (length <= MAX_IN_MEMORY && memory.acquire(length)) { return new InMemory(new byte[(int) length]); }
+        if (length <= MAX_IN_MEMORY && memory.acquire(length)) {
+            return new InMemory(new byte[(int) length]);
+        }
         if (file == null) {
             Files.createDirectories(path.getParent());
             file = new RandomAccessFile(path.toFile(), "rw");
@@ -85,15 +108,27 @@ final class BlockReader implements ShuffleReader {
         return new InFile(path, file, fileLength - length, length);
     }
 
-    @Override public byte[] choice(String job, int stage) { return choices.get(stage); }
+    @Override
+    public byte[] choice(String job, int stage) {
+        return choices.get(stage);
+    }
 
-    @Override public double share() { return 0; }
+    @Override
+    public double share() {
+        return 0;
+    }
 
     /** Spark notices by itself that a fetch has failed, and computes again what is lost. */
-    @Override public int reportDamagedOutputs(AttemptId reader, Consumer<Report> reports) { return 0; }
+    @Override
+    public int reportDamagedOutputs(AttemptId reader, Consumer<Report> reports) {
+        return 0;
+    }
 
     @Override
     public void close() throws IOException {
-        if (file != null) { file.close(); Files.delete(path); }
+        if (file != null) {
+            file.close();
+            Files.delete(path);
+        }
     }
 }

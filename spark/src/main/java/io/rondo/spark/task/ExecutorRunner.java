@@ -1,30 +1,31 @@
 package io.rondo.spark.task;
 
-import io.rondo.spark.shared.TaskFailed;
+import io.rondo.base.disk.Disk;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.wire.Wire;
 import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import java.util.Iterator;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.base.lifecycle.Closer;
-import java.io.IOException;
-import io.rondo.worker.attempt.JobCode;
 import io.rondo.spark.shared.StageRunner;
-import io.rondo.base.disk.Disk;
-import io.rondo.worker.segment.MapOutput;
-import java.nio.file.Path;
-import io.rondo.worker.resources.WorkerMemory;
-import java.util.Optional;
-import java.io.UncheckedIOException;
 import io.rondo.spark.shared.StageWork;
+import io.rondo.spark.shared.TaskFailed;
+import io.rondo.worker.attempt.JobCode;
+import io.rondo.worker.attempt.JobLoaders;
+import io.rondo.worker.resources.WorkerMemory;
+import io.rondo.worker.segment.MapOutput;
 import java.io.File;
-import io.rondo.base.wire.Wire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Collections;
-import org.apache.spark.TaskContext;
+import java.util.Iterator;
+import java.util.Optional;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.SparkFiles;
+import org.apache.spark.TaskContext;
 import org.apache.spark.util.TaskCompletionListener;
 import scala.Tuple2;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 
 /** Holds what the tasks of an executor share: the jobs' code, memory and scratch directories. */
 public final class ExecutorRunner implements StageRunner {
@@ -32,8 +33,10 @@ public final class ExecutorRunner implements StageRunner {
     private static final double MEMORY_SHARE = 0.25;
 
     private final SparkEnv spark = SparkEnv.get();
+    private final JobLoaders loaders = new JobLoaders();
     private final LoadedJobs jobs = new LoadedJobs();
-    private final WorkerMemory memory = new WorkerMemory((long) (Runtime.getRuntime().maxMemory() * MEMORY_SHARE),
+    private final WorkerMemory memory = new WorkerMemory(
+            (long) (Runtime.getRuntime().maxMemory() * MEMORY_SHARE),
             spark.conf().getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors()));
 
     @Override
@@ -50,7 +53,9 @@ public final class ExecutorRunner implements StageRunner {
             parts.add(() -> jobs.release(work.job()));
             SparkAttempt attempt = new SparkAttempt(id, work, inputs, context, scratch, memory);
             TaskResult result = attempt.run(code);
-            if (result.report() instanceof Report.Failed failed) { throw failure(failed); }
+            if (result.report() instanceof Report.Failed failed) {
+                throw failure(failed);
+            }
             work.results().add(TaskResult.WIRE.encode(result));
             Optional<MapOutput> output = attempt.find(id);
             return output.isPresent() ? parts.add(new OutputBlocks(task, output.get())) : Collections.emptyIterator();
@@ -61,13 +66,26 @@ public final class ExecutorRunner implements StageRunner {
 
     private JobCode load(StageWork work) throws IOException {
         JobDescription job = JobDescription.WIRE.decode(work.description().value());
-        return JobCode.of(job.submission(), job.file(), artifact -> spark.executorId().equals("driver")
-                ? LocalStorage.path(artifact.uri()) : Path.of(SparkFiles.get(JobDescription.shippedName(artifact))));
+        return JobCode.of(
+                job.submission(),
+                job.file(),
+                artifact -> spark.executorId().equals("driver")
+                        ? LocalStorage.path(artifact.uri())
+                        : Path.of(SparkFiles.get(JobDescription.shippedName(artifact))),
+                loaders);
     }
 
     private TaskFailed failure(Report.Failed failed) {
-        String executor = "Spark's executor " + spark.executorId() + " on " + spark.blockManager().blockManagerId().host();
-        Failure failure = new Failure(failed.kind().name(), failed.code(), failed.message(), failed.where(), failed.attempt().toString(), executor, "");
+        String executor = "Spark's executor " + spark.executorId() + " on "
+                + spark.blockManager().blockManagerId().host();
+        Failure failure = new Failure(
+                failed.kind().name(),
+                failed.code(),
+                failed.message(),
+                failed.where(),
+                failed.attempt().toString(),
+                executor,
+                "");
         return new TaskFailed(failed.message(), Wire.of(Failure.class).encode(failure));
     }
 }

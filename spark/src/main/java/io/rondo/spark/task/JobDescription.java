@@ -1,9 +1,10 @@
 package io.rondo.spark.task;
 
-import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+
 /** What executors know of a job. */
 public record JobDescription(JobSubmission submission, JobFile file) {
     public static final Wire<JobDescription> WIRE = Wire.of(JobDescription.class);

@@ -1,12 +1,13 @@
 package io.rondo.spark.task;
 
-import java.util.Map;
+import io.rondo.worker.attempt.Attempts;
+import io.rondo.worker.attempt.JobCode;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.io.IOException;
-import io.rondo.worker.attempt.JobCode;
-import java.util.HashMap;
-import io.rondo.worker.attempt.Attempts;
+import java.util.Map;
+
 /**
  * The code of the jobs in an executor, whose tasks share classes and broadcast tables. Spark does not tell an executor that a
  * job is over, so the code that was idle for longest is closed. Thread-safe.
@@ -29,7 +30,11 @@ final class LoadedJobs {
 
     synchronized void release(String job) throws IOException {
         runningTasks.compute(job, (same, tasks) -> tasks == 1 ? null : tasks - 1);
-        List<String> idle = loaded.keySet().stream().filter(other -> !runningTasks.containsKey(other)).toList();
-        if (idle.size() > MAX_IDLE) { loaded.remove(idle.get(0)).close(); }
+        List<String> idle = loaded.keySet().stream()
+                .filter(other -> !runningTasks.containsKey(other))
+                .toList();
+        if (idle.size() > MAX_IDLE) {
+            loaded.remove(idle.get(0)).close();
+        }
     }
 }

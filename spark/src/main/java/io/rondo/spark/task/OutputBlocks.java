@@ -1,13 +1,13 @@
 package io.rondo.spark.task;
 
-import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.Iterator;
-import java.io.RandomAccessFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import io.rondo.worker.segment.MapOutput;
 import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
 import scala.Tuple2;
 
 /** Reads a map output as blocks, one at a time, each with the index of its segment. */
@@ -27,11 +27,15 @@ final class OutputBlocks implements Iterator<Tuple2<Integer, byte[]>>, Closeable
     }
 
     @Override
-    public boolean hasNext() { return index < segments.size(); }
+    public boolean hasNext() {
+        return index < segments.size();
+    }
 
     @Override
     public Tuple2<Integer, byte[]> next() {
-        if (!hasNext()) { throw new NoSuchElementException(); }
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
         MapOutput.Segment segment = segments.get(index);
         byte[] bytes = new byte[(int) Math.min(BLOCK_BYTES, segment.length() - offset)];
         try {
@@ -42,10 +46,15 @@ final class OutputBlocks implements Iterator<Tuple2<Integer, byte[]>>, Closeable
         }
         var block = new Tuple2<>(index, Block.WIRE.encode(new Block(task, segment.length(), offset, bytes)));
         offset += bytes.length;
-        if (offset == segment.length()) { index++; offset = 0; }
+        if (offset == segment.length()) {
+            index++;
+            offset = 0;
+        }
         return block;
     }
 
     @Override
-    public void close() throws IOException { file.close(); }
+    public void close() throws IOException {
+        file.close();
+    }
 }

@@ -1,25 +1,25 @@
 package io.rondo.spark.task;
 
-import io.rondo.worker.attempt.RunningAttempt;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.dfs.storage.Storages;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.worker.attempt.JobCode;
-import io.rondo.spark.shared.StageRunner;
-import io.rondo.worker.shuffle.MapOutputRegistry;
-import io.rondo.dfs.model.ChunkRef;
-import io.rondo.worker.shuffle.ShuffleReader;
-import io.rondo.worker.segment.MapOutput;
-import java.nio.file.Path;
-import io.rondo.worker.attempt.AttemptServices;
-import io.rondo.jobmaster.client.protocol.TaskManifest;
-import io.rondo.worker.resources.WorkerMemory;
 import io.rondo.dfs.client.FileStore;
-import java.util.Optional;
+import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.spark.shared.StageRunner;
 import io.rondo.spark.shared.StageWork;
+import io.rondo.worker.attempt.AttemptServices;
 import io.rondo.worker.attempt.Attempts;
+import io.rondo.worker.attempt.JobCode;
+import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.resources.WorkerMemory;
+import io.rondo.worker.segment.MapOutput;
+import io.rondo.worker.shuffle.MapOutputRegistry;
+import io.rondo.worker.shuffle.ShuffleReader;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.spark.TaskContext;
 
 /** Runs one attempt as a worker does, and keeps its map output and manifest for Spark to carry. */
@@ -35,7 +35,13 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private TaskManifest manifest;
     private volatile Report.Failed hung;
 
-    SparkAttempt(AttemptId id, StageWork work, StageRunner.Inputs inputs, TaskContext context, Path scratch, WorkerMemory memory) {
+    SparkAttempt(
+            AttemptId id,
+            StageWork work,
+            StageRunner.Inputs inputs,
+            TaskContext context,
+            Path scratch,
+            WorkerMemory memory) {
         this.attempt = new RunningAttempt(id, this::reported);
         this.work = work;
         this.inputs = inputs;
@@ -47,9 +53,12 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
 
     /** The result's report says whether the attempt has failed. */
     TaskResult run(JobCode code) {
-        Assignment assignment = attempt.id().kind() == StageKind.MAP ? new Assignment.RunMap(attempt.id()) : new Assignment.RunReduce(attempt.id());
+        Assignment assignment = attempt.id().kind() == StageKind.MAP
+                ? new Assignment.RunMap(attempt.id())
+                : new Assignment.RunReduce(attempt.id());
         try (Attempts attempts = new Attempts(this)) {
-            Report end = attempts.run(assignment, () -> code, attempt, code.submission().taskTimeout(), () -> "");
+            Report end = attempts.run(
+                    assignment, () -> code, attempt, code.submission().taskTimeout(), () -> "");
             Thread.interrupted(); // Spark still needs the thread to report the end
             return new TaskResult(hung == null ? end : hung, manifest);
         }
@@ -57,28 +66,66 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
 
     /** Progress is reported each second, which is when code that ignores interrupts learns that Spark has killed it. */
     private void reported(Report report) {
-        if (report instanceof Report.Failed failed) { hung = failed; } else if (context.isInterrupted()) { attempt.cancel(); }
+        if (report instanceof Report.Failed failed) {
+            hung = failed;
+        } else if (context.isInterrupted()) {
+            attempt.cancel();
+        }
     }
 
-    @Override public FileStore store() { return null; }
+    @Override
+    public FileStore store() {
+        return null;
+    }
 
-    @Override public Storages storages() { return storages; }
+    @Override
+    public Storages storages() {
+        return storages;
+    }
 
-    @Override public MapOutputRegistry mapOutputs() { return this; }
+    @Override
+    public MapOutputRegistry mapOutputs() {
+        return this;
+    }
 
-    @Override public Path scratch() { return scratch; }
+    @Override
+    public Path scratch() {
+        return scratch;
+    }
 
-    @Override public WorkerMemory memory() { return memory; }
+    @Override
+    public WorkerMemory memory() {
+        return memory;
+    }
 
-    @Override public String memoryAdvice() { return "give more with spark.executor.memory, or under a local master with spark.driver.memory"; }
+    @Override
+    public String memoryAdvice() {
+        return "give more with spark.executor.memory, or under a local master with spark.driver.memory";
+    }
 
-    @Override public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share) { return new BlockReader(inputs, work.choices(), directory, share); }
+    @Override
+    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share) {
+        return new BlockReader(inputs, work.choices(), directory, share);
+    }
 
-    @Override public ChunkRef keep(TaskManifest files) { manifest = files; return null; }
+    @Override
+    public ChunkRef keep(TaskManifest files) {
+        manifest = files;
+        return null;
+    }
 
-    @Override public void add(AttemptId map, MapOutput output) { mapOutput = output; }
+    @Override
+    public void add(AttemptId map, MapOutput output) {
+        mapOutput = output;
+    }
 
-    @Override public void drop(AttemptId map) { mapOutput = null; }
+    @Override
+    public void drop(AttemptId map) {
+        mapOutput = null;
+    }
 
-    @Override public Optional<MapOutput> find(AttemptId map) { return Optional.ofNullable(mapOutput); }
+    @Override
+    public Optional<MapOutput> find(AttemptId map) {
+        return Optional.ofNullable(mapOutput);
+    }
 }

@@ -1,19 +1,20 @@
 package io.rondo.spark.task;
 
-import io.rondo.base.error.RondoException;
 import io.rondo.base.error.ErrorKind;
-import io.rondo.dfs.storage.Storages;
-import java.io.IOException;
+import io.rondo.base.error.RondoException;
 import io.rondo.dfs.hadoop.HadoopStorage;
-import java.util.function.Supplier;
+import io.rondo.dfs.storage.Storages;
 import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.util.function.Supplier;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 
 /** The file systems of jobs on Spark: local files as everywhere in Rondo, and all others by Spark's Hadoop. */
 public final class SparkStorages {
     /** Why paths in the store are refused, and what to do. */
-    public static final String NO_STORE = "Jobs on Spark neither read nor write Rondo's store. Copy the data with bin/fs -cp, or run the job with --cluster.";
+    public static final String NO_STORE =
+            "Jobs on Spark neither read nor write Rondo's store. Copy the data with bin/fs -cp, or run the job with --cluster.";
 
     private SparkStorages() {}
 
@@ -23,11 +24,18 @@ public final class SparkStorages {
     }
 
     private static Storage storage(String scheme, Configuration hadoop) {
-        if (scheme.equals("rondo")) { throw RondoException.user("unknown-scheme", NO_STORE); }
+        if (scheme.equals("rondo")) {
+            throw RondoException.user("unknown-scheme", NO_STORE);
+        }
         try {
             FileSystem.getFileSystemClass(scheme, hadoop);
         } catch (IOException | RuntimeException e) {
-            throw new RondoException(ErrorKind.USER, "unknown-scheme", "Spark has no file system for " + scheme + ": (" + e.getMessage() + "). Check the path, or add the file system's jars to Spark.", e);
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "unknown-scheme",
+                    "Spark has no file system for " + scheme + ": (" + e.getMessage()
+                            + "). Check the path, or add the file system's jars to Spark.",
+                    e);
         }
         return new HadoopStorage(scheme, hadoop);
     }

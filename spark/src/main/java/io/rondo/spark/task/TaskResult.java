@@ -1,9 +1,10 @@
 package io.rondo.spark.task;
 
-import io.rondo.jobmaster.client.protocol.TaskManifest;
-import java.util.Map;
 import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import java.util.Map;
+
 /**
  * What the driver learns of an attempt that has succeeded.
  *
@@ -13,10 +14,14 @@ public record TaskResult(Report report, TaskManifest manifest) {
     public static final Wire<TaskResult> WIRE = Wire.of(TaskResult.class);
 
     public Map<String, Long> counters() {
-        if (report instanceof Report.MapDone done) { return done.counters(); }
+        if (report instanceof Report.MapDone done) {
+            return done.counters();
+        }
         return report instanceof Report.Prepared prepared ? prepared.counters() : Map.of();
     }
 
     /** Of the map output; 0 without one. */
-    public int digest() { return report instanceof Report.MapDone done ? done.digest() : 0; }
+    public int digest() {
+        return report instanceof Report.MapDone done ? done.digest() : 0;
+    }
 }

@@ -1,0 +1,34 @@
+package io.rondo.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.spark.task.TaskResult;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ChosenAttemptsTest {
+    private static TaskResult result(int attempt, int digest) {
+        return new TaskResult(
+                new Report.MapDone(
+                        new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
+                null);
+    }
+
+    @Test
+    void aTaskThatRunsAgainMustGiveTheSameRecords() {
+        ChosenAttempts attempts = new ChosenAttempts();
+        attempts.add(result(0, 42));
+        attempts.add(result(1, 42));
+
+        assertEquals(Map.of("my.records", 5L), attempts.counters());
+        assertEquals(
+                "non-deterministic",
+                assertThrows(RondoException.class, () -> attempts.add(result(2, 43)))
+                        .code());
+    }
+}

@@ -1,0 +1,89 @@
+package io.rondo.tests.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The finished jar on Spark. {@code -Drondo.programs=2000} runs more random graphs. */
+@Tag("process")
+class OnSparkTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void programsGiveTheSameResultsAsElsewhere() throws Exception {
+        String seed = String.valueOf(Long.getLong("rondo.seed", System.nanoTime()));
+        try (SparkProcess spark = new SparkProcess(
+                directory,
+                "local[2]",
+                List.of(),
+                SameResults.class,
+                seed,
+                System.getProperty("rondo.programs", "10"))) {
+            spark.ends(0);
+        }
+        assertEquals(List.of(), names("tmp"));
+    }
+
+    @Test
+    void eachTaskCountsAndWritesOnceThoughAnAttemptFailsAndAnExecutorDies() throws Exception {
+        try (SparkProcess spark = troubled("local-cluster[1,1,1024]", "throw,die,none")) {
+            spark.ends(0);
+        }
+        assertEquals(4, Files.size(directory.resolve("runs")), "both maps ran again");
+        assertEquals(List.of("counts", "numbers", "sum"), names("out"));
+        assertEquals(List.of("_SUCCESS", "part-m-00000", "part-m-00001"), names("out/numbers"));
+        assertEquals("total\t4950\n", Files.readString(directory.resolve("out/sum/part-r-00000")));
+        assertEquals("0\t50\n1\t50\n", Files.readString(directory.resolve("out/counts/part-r-00000")));
+        String success = Files.readString(directory.resolve("out/sum/_SUCCESS"));
+        assertTrue(success.contains("\"test.seen\": 100,") && success.contains("\"test.sums\": 1\n"), success);
+    }
+
+    @Test
+    void aFailureNamesTheUsersCodeAndLeavesNothing() throws Exception {
+        try (SparkProcess spark = troubled("local[2]", "throw")) {
+            spark.ends(1, "user-code-failed", "as told", "Troubled$Sum.reduce");
+        }
+        assertFalse(Files.readString(directory.resolve("json")).contains("org.apache.spark"));
+        assertEquals(2, Files.size(directory.resolve("runs")), "each map ran once for its output and both shuffles");
+        assertEquals(List.of(), names("out"));
+    }
+
+    @Test
+    void aSignalKillsTheJobAndLeavesNothing() throws Exception {
+        try (SparkProcess spark = troubled("local[2]", "wait")) {
+            spark.interruptAt(directory.resolve("attempts"));
+            spark.ends(130, "KILLED");
+        }
+        assertEquals(List.of(), names("out"));
+        // LZ4 removes its native library only at a normal exit.
+        assertEquals(
+                List.of(),
+                names("tmp").stream().filter(name -> !name.startsWith("liblz4")).toList());
+    }
+
+    private SparkProcess troubled(String master, String trouble) throws Exception {
+        Path label = Files.writeString(directory.resolve("a #label"), "total");
+        return new SparkProcess(
+                directory,
+                master,
+                List.of("-Dtrouble=" + trouble, "--files", label.toString()),
+                Troubled.class,
+                directory.toString());
+    }
+
+    private List<String> names(String child) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve(child))) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.rondo.tests.spark;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.KryoSerializable;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Plan;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
+import io.rondo.client.Jobs;
+import io.rondo.client.PortableProgram;
+import io.rondo.client.Workflow;
+import io.rondo.formats.Avro;
+import io.rondo.formats.Csv;
+import io.rondo.formats.Json;
+import io.rondo.formats.Parquet;
+import io.rondo.testing.graph.RandomGraph;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random graphs. */
+final class SameResults implements Workflow {
+    record Row(long id, String name) {}
+
+    @Override
+    public void run(Jobs jobs, Args args) throws Exception {
+        formatsPassThroughAFileSystemOfHadoop(jobs);
+        programsSeeRondosKryo(jobs);
+        aPartitionMayBeLargerThanItsMemory(jobs);
+        anOutputIsReplacedOnlyOnRequest(jobs);
+        refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
+        refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
+        for (long seed = args.number(0); seed < args.number(0) + args.number(1); seed++) {
+            aRandomGraphGivesWhatListsGive(jobs, seed);
+        }
+    }
+
+    private static void aRandomGraphGivesWhatListsGive(Jobs plain, long seed) throws Exception {
+        RandomGraph graph = new RandomGraph(seed);
+        graph.writeInputs(Path.of(seed + "/in"));
+        Jobs jobs = plain;
+        for (Map.Entry<String, String> setting : graph.settings().entrySet()) {
+            jobs = jobs.setting(setting.getKey(), setting.getValue());
+        }
+        System.err.println(graph);
+        JobResult result = jobs.run(RandomGraph.Job.class, String.valueOf(seed), seed + "/in", seed + "/out");
+        graph.check(Path.of(seed + "/out"), result.counters());
+    }
+
+    private static Dataset<Long, Row> rows(Plan plan) {
+        return plan.read(Range.of(2, 1)).mapWithKey((id, nothing) -> new Row(id, "name " + id));
+    }
+
+    private static void formatsPassThroughAFileSystemOfHadoop(Jobs jobs) throws Exception {
+        jobs.run(plan -> rows(plan)
+                .write(Parquet.rows("viewfs:/data/rows/parquet"))
+                .write(Avro.rows("viewfs:/data/rows/avro"))
+                .write(Csv.rows("viewfs:/data/rows/csv"))
+                .write(Json.rows("viewfs:/data/rows/json")));
+        require(
+                List.of(4L, 4L),
+                jobs.collect(plan -> plan.read(Parquet.rows("viewfs:/data/rows/parquet", Row.class))
+                        .union(plan.read(Avro.rows("viewfs:/data/rows/avro", Row.class)))
+                        .union(plan.read(Csv.rows("viewfs:/data/rows/csv", Row.class)))
+                        .union(plan.read(Json.rows("viewfs:/data/rows/json", Row.class)))
+                        .groupBy(Row::toString)
+                        .count()));
+    }
+
+    /** Spark's Kryo has no variable-length doubles. */
+    static final class Measured implements KryoSerializable {
+        private transient double value;
+
+        @Override
+        public void write(Kryo kryo, Output out) {
+            out.writeVarDouble(1.5, 10, true);
+        }
+
+        @Override
+        public void read(Kryo kryo, Input in) {
+            value = in.readVarDouble(10, true);
+        }
+    }
+
+    private static void programsSeeRondosKryo(Jobs jobs) throws Exception {
+        require(
+                List.of(1.5, 1.5),
+                jobs.collect(plan ->
+                        rows(plan).map(row -> new Measured()).byKey().records().map(measured -> measured.value)));
+    }
+
+    /** The engine has 128 MiB here. Equal keys must come in the order of their tasks and of their emission. */
+    private static void aPartitionMayBeLargerThanItsMemory(Jobs jobs) throws Exception {
+        require(
+                List.of(1_500L),
+                jobs.collect(plan -> plan.read(Range.of(1_500, 5))
+                        .mapWithKey((id, nothing) -> new Row(id, "x".repeat(100_000)))
+                        .groupBy(row -> "all")
+                        .mapGroups(rows -> {
+                            long next = 0;
+                            for (Row row : rows) {
+                                require(next++, row.id());
+                            }
+                            return next;
+                        })));
+    }
+
+    private static void anOutputIsReplacedOnlyOnRequest(Jobs jobs) throws Exception {
+        jobs.run(plan -> rows(plan).map(Row::id).write(Text.table("replaced")));
+        PortableProgram names = plan -> rows(plan).map(Row::name).write(Text.table("replaced"));
+        refused("output-exists", jobs, names);
+        jobs.overwrite().run(names);
+        require("0\tname 0\n1\tname 1\n", Files.readString(Path.of("replaced/part-m-00000")));
+    }
+
+    private static void refused(String code, Jobs jobs, PortableProgram program) throws InterruptedException {
+        try {
+            throw new AssertionError("not refused: " + jobs.run(program));
+        } catch (JobFailed e) {
+            require(code, e.code());
+            require(Optional.empty(), e.job());
+        }
+    }
+
+    private static void require(Object expected, Object found) {
+        if (!expected.equals(found)) {
+            throw new AssertionError("expected " + expected + ", but found " + found);
+        }
+    }
+}
