@@ -20,7 +20,7 @@ public final class PageRank implements Workflow {
     private static final double DAMPING = 0.85;
     private static final double TOLERANCE = 0.001;
 
-    record Page(String[] links, double rank) {}
+    record Page(List<String> links, double rank) {}
 
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
@@ -29,8 +29,8 @@ public final class PageRank implements Workflow {
         int iterations = fixed ? WorkflowArguments.positive(args, 2) : Integer.MAX_VALUE;
         jobs.checkOutput(args.get(1));
 
-        Stored<String, String[]> links =
-                jobs.store(plan -> EdgeList.read(plan, args.get(0)).byKey().mapGroups(PageRank::array));
+        Stored<String, List<String>> links =
+                jobs.store(plan -> EdgeList.read(plan, args.get(0)).byKey().mapGroups(PageRank::list));
         Stored<String, Double> ranks = jobs.store(plan -> step(plan.read(links).map(all -> new Page(all, 1))));
         boolean moving = true;
         for (int done = 1; done < iterations && moving; done++) {
@@ -46,10 +46,10 @@ public final class PageRank implements Workflow {
         jobs.run(plan -> plan.read(last).write(Text.table(args.get(1))));
     }
 
-    private static String[] array(Iterable<String> links) {
+    private static List<String> list(Iterable<String> links) {
         List<String> all = new ArrayList<>();
         links.forEach(all::add);
-        return all.toArray(new String[0]);
+        return all;
     }
 
     private static Dataset<String, Double> step(Dataset<String, Page> pages) {
@@ -60,7 +60,7 @@ public final class PageRank implements Workflow {
 
     private static void share(String name, Page page, Emitter<String, Double> out) {
         out.emit(name, 0.0); // a page to which nobody links has a rank too
-        double share = page.rank() / page.links().length;
+        double share = page.rank() / page.links().size();
         for (String link : page.links()) {
             out.emit(link, share);
         }
