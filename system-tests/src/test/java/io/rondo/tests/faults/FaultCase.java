@@ -12,6 +12,7 @@ import java.util.Locale;
  * @param at the kind of daemon that must reach the point
  * @param which 1 for the first daemon that reaches it, 2 for the second and so on
  * @param victim the daemon that the fault affects
+ * @param staged whether the job is a {@link StagedCountJob}
  */
 record FaultCase(
         String row,
@@ -21,7 +22,8 @@ record FaultCase(
         Victim victim,
         Fault fault,
         Outputs outputs,
-        boolean failing) {
+        boolean failing,
+        boolean staged) {
 
     /** The daemon that a fault affects. */
     enum Victim {
@@ -46,11 +48,7 @@ record FaultCase(
         STORE,
         FILE,
         HDFS,
-        ALL;
-
-        boolean store() {
-            return this == STORE || this == ALL;
-        }
+        ALL
     }
 
     @Override

@@ -65,7 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
  * temporary data may be left.
  *
  * <p>By default a few random cases run, chosen by {@code -Drondo.seed=N}. {@code -Pprocesses} runs all of them, or
- * those of one row with {@code -Drondo.row=J5}, and writes the page given by {@code -Drondo.faults.page=FILE}.
+ * those of some rows with {@code -Drondo.row=J5|G.}, and writes the page given by {@code -Drondo.faults.page=FILE}.
  */
 class FaultMatrixTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
@@ -253,6 +253,36 @@ class FaultMatrixTest {
                                                     .number(n)
                                                     .in(STORE)))
                             .toArray(MatrixRow.Spot[]::new)),
+            row(
+                            "G1",
+                            "a worker, in each stage of a job with a join, a second shuffle and a total order",
+                            "what is lost and needed runs again; counters are exact")
+                    .tried(inLaterStages(at(WORKER, ATTEMPT_BEGINS)))
+                    .shownBy(
+                            "StagesTest#aLossSpreadsUpTheGraphAndTheWaitingTaskGivesUpTheOnlySlot",
+                            "StagesTest#anOutputThatNobodyNeedsIsNotMadeAgain"),
+            row("G2", "the master, in each stage of that job", "no finished task runs again; choices stay")
+                    .tried(inLaterStages(
+                            at(WORKER, ATTEMPT_BEGINS).strikes(LEADING_MASTER).only(KILL)))
+                    .shownBy("StagesTest#aChoiceOutlastsItsWorkerAndTheLeaderAndSkipsStages"),
+            row(
+                            "G3",
+                            "a worker, during or after a stage that both writes and feeds another",
+                            "the files of one attempt of each task")
+                    .tried(
+                            at(WORKER, ATTEMPT_DESCRIBED).ofStages().in(STORE, FILE),
+                            at(WORKER, ATTEMPT_DESCRIBED)
+                                    .number(3)
+                                    .ofStages()
+                                    .only(KILL)
+                                    .in(STORE, ALL)),
+            row("G4", "the commit of outputs of different stages", "all appear; none if the last stage fails")
+                    .tried(
+                            at(MASTER, STORE_OUTPUT_PREPARED).ofStages().in(ALL),
+                            at(MASTER, DECISION_WRITING)
+                                    .ofStages()
+                                    .ofAFailingJob()
+                                    .in(ALL)),
             row("N1", "the leader is cut off from ZooKeeper alone", "it falls silent; others take over")
                     .shownBy(
                             "CutLinksTest#aMasterThatIsCutOffFromZooKeeperIsReplaced",
@@ -338,9 +368,16 @@ class FaultMatrixTest {
     @TempDir
     Path directory;
 
+    /** The numbers are those of tasks in the stages of a {@link StagedCountJob} after its first. */
+    private static MatrixRow.Spot[] inLaterStages(MatrixRow.Spot spot) {
+        return Stream.of(3, 4, 5, 6, 8, 10)
+                .map(spot.ofStages().in(STORE)::number)
+                .toArray(MatrixRow.Spot[]::new);
+    }
+
     private static List<FaultCase> cases() {
         return ROWS.stream()
-                .filter(row -> ROW.isEmpty() || row.id().equals(ROW))
+                .filter(row -> ROW.isEmpty() || row.id().matches(ROW))
                 .flatMap(row -> row.cases().stream())
                 .toList();
     }
@@ -398,6 +435,6 @@ class FaultMatrixTest {
                 .allMatch(row -> !row.spots().isEmpty()
                         || !row.elsewhere().isEmpty()
                         || !row.remark().isEmpty()));
-        assertEquals(56, ROWS.size(), "the specification's 55, and each entry of the journals");
+        assertEquals(60, ROWS.size(), "the specification's 55, each entry of the journals, and four of stages");
     }
 }

@@ -52,7 +52,7 @@ final class FaultRun {
         long start = System.nanoTime();
         Daemon submitter = new Daemon("submitter", Kind.CLIENT, cluster::reached);
         long looks;
-        try (Trial trial = new Trial(cluster, directories, name, what.outputs(), what.failing())) {
+        try (Trial trial = new Trial(cluster, directories, name, what.outputs(), what.failing(), what.staged())) {
             FaultTrap first = cluster.set(new FaultTrap(what.point(), what.at(), what.which(), this::applyFault));
             watchForWritesOfTheDeposed();
             CompletableFuture<String> told = submit(submitter, trial.submission);

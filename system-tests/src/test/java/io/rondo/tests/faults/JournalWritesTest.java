@@ -3,6 +3,12 @@ package io.rondo.tests.faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.examples.Sleep;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -16,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A job's writes to ZooKeeper grow much slower than its tasks, since many records share an entry. */
-@Tag("faults")
 class JournalWritesTest {
     private static final int FEW = 10;
     private static final int MANY = Integer.getInteger("rondo.tasks", 2_000);
@@ -24,6 +29,7 @@ class JournalWritesTest {
     private final AtomicInteger writes = new AtomicInteger();
 
     @Test
+    @Tag("faults")
     void aJobOfManyTasksWritesFewerEntriesThanItHasTasks() throws Exception {
         try (MiniCluster cluster = Faults.under(this::count, () -> MiniCluster.start(MiniClusterSettings.small()))) {
             run(cluster, FEW, "/warm"); // the first job loads classes
@@ -55,6 +61,38 @@ class JournalWritesTest {
             if (FaultsPage.requested().isPresent()) {
                 FaultsPage.requested().get().put("writes", report);
             }
+        }
+    }
+
+    /** With one task in each stage, no records of tasks share an entry by chance. */
+    @Test
+    void aJobOfThreeStagesWritesNoMoreForEachStageThanAJobOfOne() throws Exception {
+        try (MiniCluster cluster = Faults.under(this::count, () -> MiniCluster.start(MiniClusterSettings.small()))) {
+            runChain(cluster, 1, "/warm"); // the first job makes directories
+            int one = runChain(cluster, 1, "/one");
+            int three = runChain(cluster, 3, "/three");
+            String found = one + " transactions for one stage, " + three + " for three";
+            System.out.println(found);
+            assertTrue(three < 2 * one, found); // the two further stages together cost less than a job
+        }
+    }
+
+    private int runChain(MiniCluster cluster, int stages, String output) {
+        int before = writes.get();
+        JobStatus end = cluster.run(Chain.class, 1, Integer.toString(stages), "rondo:" + output);
+        assertEquals(stages, end.stages().size());
+        return writes.get() - before;
+    }
+
+    /** Counts counts: {@code STAGES OUTPUT}. */
+    public static final class Chain implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<Long, Long> numbers = plan.read(Range.of(100, 1)).mapWithKey((number, none) -> number);
+            for (long stage = 1; stage < args.number(0); stage++) {
+                numbers = numbers.groupBy(number -> number % 7).count();
+            }
+            numbers.write(Text.table(args.get(1)));
         }
     }
 

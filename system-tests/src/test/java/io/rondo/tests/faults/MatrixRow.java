@@ -26,29 +26,35 @@ record MatrixRow(String id, String where, String outcome, List<Spot> spots, List
             Victim victim,
             List<Fault> faults,
             List<Outputs> outputs,
-            boolean failing) {
+            boolean failing,
+            boolean staged) {
 
         /** Affects the n-th daemon that reaches the point. */
         Spot number(int n) {
-            return new Spot(point, at, n, victim, faults, outputs, failing);
+            return new Spot(point, at, n, victim, faults, outputs, failing, staged);
         }
 
         /** Affects another daemon than the one that reaches the point. */
         Spot strikes(Victim other) {
-            return new Spot(point, at, which, other, faults, outputs, failing);
+            return new Spot(point, at, which, other, faults, outputs, failing, staged);
         }
 
         Spot only(Fault... some) {
-            return new Spot(point, at, which, victim, List.of(some), outputs, failing);
+            return new Spot(point, at, which, victim, List.of(some), outputs, failing, staged);
         }
 
         Spot in(Outputs... some) {
-            return new Spot(point, at, which, victim, faults, List.of(some), failing);
+            return new Spot(point, at, which, victim, faults, List.of(some), failing, staged);
         }
 
         /** Uses a job whose code fails. */
         Spot ofAFailingJob() {
-            return new Spot(point, at, which, victim, faults, outputs, true);
+            return new Spot(point, at, which, victim, faults, outputs, true, staged);
+        }
+
+        /** Uses a job of several stages. */
+        Spot ofStages() {
+            return new Spot(point, at, which, victim, faults, outputs, failing, true);
         }
     }
 
@@ -66,7 +72,7 @@ record MatrixRow(String id, String where, String outcome, List<Spot> spots, List
                 || FaultRun.methodAt(point).isPresent()) {
             faults.add(Fault.LOST_REPLY);
         }
-        return new Spot(point, kind, 1, Victim.ITSELF, faults, List.of(Outputs.values()), false);
+        return new Spot(point, kind, 1, Victim.ITSELF, faults, List.of(Outputs.values()), false, false);
     }
 
     MatrixRow tried(Spot... places) {
@@ -87,7 +93,15 @@ record MatrixRow(String id, String where, String outcome, List<Spot> spots, List
             for (Outputs outputs : spot.outputs()) {
                 for (Fault fault : spot.faults()) {
                     cases.add(new FaultCase(
-                            id, spot.point(), spot.at(), spot.which(), spot.victim(), fault, outputs, spot.failing()));
+                            id,
+                            spot.point(),
+                            spot.at(),
+                            spot.which(),
+                            spot.victim(),
+                            fault,
+                            outputs,
+                            spot.failing(),
+                            spot.staged()));
                 }
             }
         }

@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
@@ -38,23 +39,28 @@ final class Trial implements AutoCloseable {
     private static final long TIDY_MILLIS = 20_000;
 
     private final FaultCluster cluster;
-    private final String name;
-    private final boolean inStore;
+    private final boolean staged;
     private final List<JobOutput> outputs;
     private final OutputWatch watch;
     final JobSubmission submission;
 
     /** @param site the directories and the content of the input */
     Trial(FaultCluster cluster, TrialDirectories site, String name, Outputs where, boolean failing) {
+        this(cluster, site, name, where, failing, false);
+    }
+
+    /** @param staged whether to run a {@link StagedCountJob}, which has each output twice */
+    Trial(FaultCluster cluster, TrialDirectories site, String name, Outputs where, boolean failing, boolean staged) {
         this.cluster = cluster;
-        this.name = name;
-        this.inStore = where.store();
-        this.outputs = outputs(site, where);
+        this.staged = staged;
+        this.outputs = (staged ? Stream.of(name + "-middle", name) : Stream.of(name))
+                .flatMap(one -> outputs(site, one, where).stream())
+                .toList();
         this.submission = prepare(failing ? "rondo:/in/bad" : "rondo:/in/good");
         this.watch = new OutputWatch(outputs, OutputWatch.table(site.expected(), PARTS), POLL_MILLIS);
     }
 
-    private List<JobOutput> outputs(TrialDirectories site, Outputs where) {
+    private List<JobOutput> outputs(TrialDirectories site, String name, Outputs where) {
         JobOutput store = new JobOutput.InStore(cluster.store, "/out/" + name);
         JobOutput file =
                 new JobOutput.InDirectory(site.directory().resolve(name).resolve("out"));
@@ -69,7 +75,8 @@ final class Trial implements AutoCloseable {
     private JobSubmission prepare(String input) {
         List<String> arguments = new ArrayList<>(List.of(input));
         outputs.forEach(output -> arguments.add(output.uri()));
-        try (LoadedProgram program = LoadedProgram.load(List.of(), CountJob.class.getName())) {
+        try (LoadedProgram program =
+                LoadedProgram.load(List.of(), (staged ? StagedCountJob.class : CountJob.class).getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
                     .prepare(new JobPreparation.Request(
                             program,
@@ -111,6 +118,9 @@ final class Trial implements AutoCloseable {
         if (!decision.equals(committed ? "COMMIT" : "ABORT")) {
             violations.add("told " + end.state() + ", decided " + decision);
         }
+        if (staged && committed && end.counters().getOrDefault(StagedCountJob.JOINED, 0L) != TrialDirectories.WORDS) {
+            violations.add("the counters are not exact: " + end.counters());
+        }
         violations.addAll(watch.end(committed));
         nothingFinishedRanAgain(job, workersDied, violations);
         checkLeftovers(job, committed, violations);
@@ -136,7 +146,7 @@ final class Trial implements AutoCloseable {
 
     private static String task(AttemptInfo attempt) {
         AttemptId id = attempt.attempt();
-        return id.kind() + "-" + id.task();
+        return StageKind.nameOf(id.stage()) + "-" + id.task();
     }
 
     /** Waits for pending deletions and reports data that is left over. */
@@ -157,7 +167,7 @@ final class Trial implements AutoCloseable {
             left.addAll(output.leftovers());
         }
         Set<String> chunks = chunksOnDisk(job);
-        int referred = committed && inStore ? referred() : 0;
+        int referred = committed ? outputs.stream().mapToInt(this::referred).sum() : 0;
         if (chunks.size() != referred) {
             left.add(chunks.size() + " chunks of " + job + " where " + referred + " are referred to");
         }
@@ -178,11 +188,14 @@ final class Trial implements AutoCloseable {
         return names;
     }
 
-    private int referred() {
+    private int referred(JobOutput output) {
+        if (!(output instanceof JobOutput.InStore stored)) {
+            return 0;
+        }
         NamespaceReply.Sealed sealed = (NamespaceReply.Sealed)
-                cluster.namespace().call(new NamespaceRequest.ListDirectory("/out/" + name, "", false));
+                cluster.namespace().call(new NamespaceRequest.ListDirectory(stored.path(), "", false));
         return sealed.manifest().size()
-                + cluster.store.listWithChunks("/out/" + name).stream()
+                + cluster.store.listWithChunks(stored.path()).stream()
                         .mapToInt(file -> file.chunks().size())
                         .sum();
     }

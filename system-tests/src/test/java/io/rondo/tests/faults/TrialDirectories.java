@@ -15,7 +15,7 @@ import org.apache.hadoop.fs.FileSystem;
  * @param expected the number of each word in the input
  */
 record TrialDirectories(Path directory, FileSystem hdfs, Map<String, Long> expected) {
-    private static final int WORDS = 400;
+    static final int WORDS = 400;
     private static final int DIFFERENT = 20;
 
     /** Writes the inputs to a new cluster's store. */
