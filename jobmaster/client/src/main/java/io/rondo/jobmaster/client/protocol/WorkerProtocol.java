@@ -114,7 +114,13 @@ public final class WorkerProtocol {
                 implements Report {}
 
         /** The progress between 0 and 1, and the counters so far. */
-        record Progress(AttemptId attempt, double fraction, Map<String, Long> counters) implements Report {}
+        record Progress(AttemptId attempt, double fraction, Map<String, Long> counters) implements Report {
+            /**
+             * The most that a task which reads a shuffle reports until it has fetched all its inputs; a map reports 0. The master
+             * leaves a task that is further in its slot when an input is lost.
+             */
+            public static final double FETCHING = 0.4;
+        }
 
         /**
          * This worker holds a copy of a map's output too.

@@ -67,32 +67,35 @@ final class CommandRules {
     private static void check(Report report) {
         check(report.attempt());
         if (report instanceof Report.MapDone done) {
-            require(isMapOrReduce(done.attempt()), done.attempt() + " leaves no map output");
-            require(done.manifest() == null || isValid(done.manifest()), done.attempt() + " has no valid manifest");
+            require(isMapOrReduce(done.attempt()), done.attempt(), "leaves no map output");
+            require(done.manifest() == null || isValid(done.manifest()), done.attempt(), "has no valid manifest");
             check(done.counters());
         } else if (report instanceof Report.Prepared prepared) {
             require(
                     prepared.manifest() != null && isValid(prepared.manifest()),
-                    report.attempt() + " is prepared without a manifest");
+                    report.attempt(),
+                    "is prepared without a manifest");
             check(prepared.counters());
-            require(isMapOrReduce(prepared.attempt()), prepared.attempt() + " cannot prepare files");
+            require(isMapOrReduce(prepared.attempt()), prepared.attempt(), "cannot prepare files");
         } else if (report instanceof Report.Planned planned) {
-            require(planned.attempt().kind() == StageKind.PLAN, planned.attempt() + " is not a planning task");
-            require(isValid(planned.choice()), planned.attempt() + " has made no choice, or too large a one");
+            require(planned.attempt().kind() == StageKind.PLAN, planned.attempt(), "is not a planning task");
+            require(isValid(planned.choice()), planned.attempt(), "has made no choice, or too large a one");
         } else if (report instanceof Report.OutputDone done) {
-            require(done.attempt().kind() == StageKind.OUTPUT, done.attempt() + " is not commit work");
+            require(done.attempt().kind() == StageKind.OUTPUT, done.attempt(), "is not commit work");
         } else if (report instanceof Report.Failed failed) {
             require(
                     failed.kind() != null && failed.code() != null,
-                    report.attempt() + " failed without a kind or a code");
+                    report.attempt(),
+                    "failed without a kind or a code");
         } else if (report instanceof Report.FetchFailed failed) {
             check(failed.map());
-            require(isMapOrReduce(failed.map()), failed.map() + " leaves no map output");
+            require(isMapOrReduce(failed.map()), failed.map(), "leaves no map output");
             checkName(failed.from(), "the worker that should have an output");
         } else if (report instanceof Report.Progress progress) {
             require(
                     progress.fraction() >= 0 && progress.fraction() <= 1,
-                    report.attempt() + " reports a progress of " + progress.fraction());
+                    report.attempt(),
+                    "reports a progress of " + progress.fraction());
             check(progress.counters());
         } else if (report instanceof Report.MapOutputAccepted accepted) {
             checkName(accepted.from(), "the worker that had an output");
@@ -123,6 +126,13 @@ final class CommandRules {
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw RondoException.user("bad-request", "The request is not valid: " + otherwise + ".");
+        }
+    }
+
+    /** Formats the id only if it must, since that takes longer than all else that is done for a task. */
+    private static void require(boolean holds, AttemptId id, String otherwise) {
+        if (!holds) {
+            require(false, id + " " + otherwise);
         }
     }
 }

@@ -8,8 +8,8 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobCommit.Outcome;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
@@ -179,7 +179,7 @@ record Job(
         return OutputAction.values()[task % OutputAction.values().length];
     }
 
-    StageGraph graph() {
+    JobGraph graph() {
         return stages.graph();
     }
 

@@ -84,9 +84,7 @@ final class JobChanges {
             return assigned(job, assigned);
         }
         if (record instanceof MapFinished finished) {
-            require(
-                    job.graph().leavesOutputs(finished.attempt().stage()),
-                    finished.attempt() + " leaves no map output");
+            require(job.graph().leavesOutputs(finished.attempt().stage()), finished.attempt(), "leaves no map output");
             Job next = succeeded(job, finished.attempt(), finished.time());
             return withResult(next, finished.attempt(), finished.digest(), finished.manifest(), finished.counters());
         }
@@ -94,7 +92,7 @@ final class JobChanges {
             return planned(job, planned);
         }
         if (record instanceof AttemptPrepared prepared) {
-            require(prepared.attempt().kind() != StageKind.OUTPUT, prepared.attempt() + " runs no user code");
+            require(prepared.attempt().kind() != StageKind.OUTPUT, prepared.attempt(), "runs no user code");
             Integer digest = task(job, prepared.attempt()).digest();
             Job next = succeeded(job, prepared.attempt(), prepared.time());
             return withResult(next, prepared.attempt(), digest, prepared.manifest(), prepared.counters());
@@ -140,16 +138,16 @@ final class JobChanges {
     private static Job assigned(Job job, Assigned assigned) {
         AttemptId id = assigned.attempt();
         Task task = task(job, id);
-        require(id.attempt() == task.tried(), id + " comes after " + task.tried() + " attempts");
-        require(!task.done(), id + " is an attempt of a task that is done");
-        require(assigned.worker() != null, id + " is assigned to no worker");
+        require(id.attempt() == task.tried(), id, "comes after " + task.tried() + " attempts");
+        require(!task.done(), id, "is an attempt of a task that is done");
+        require(assigned.worker() != null, id, "is assigned to no worker");
         return with(job, id, task.with(Attempt.assigned(id, assigned.worker(), assigned.sequence(), assigned.time())));
     }
 
     private static Job succeeded(Job job, AttemptId id, long time) {
         Attempt attempt = running(job, id);
         Task task = task(job, id);
-        require(!task.done(), id + " finished a task that is done");
+        require(!task.done(), id, "finished a task that is done");
         StageTasks tasks = job.tasks(id.stage()).with(id.task(), task.succeeded(attempt, time));
         return job.with(id.stage(), tasks.withDuration(time - attempt.started()));
     }
@@ -169,7 +167,8 @@ final class JobChanges {
                         && choice != null
                         && choice.content() != null
                         && job.graph().allows(id.stage(), choice),
-                id + " cannot make this choice");
+                id,
+                "cannot make this choice");
         Job next = succeeded(job, id, planned.time());
         return next.with(next.stages().withChoice(id.stage(), choice));
     }
@@ -214,19 +213,19 @@ final class JobChanges {
 
     private static Task task(Job job, AttemptId id) {
         Task task = job.task(id);
-        require(task != null, id + " belongs to no task");
+        require(task != null, id, "belongs to no task");
         return task;
     }
 
     private static Attempt running(Job job, AttemptId id) {
         Attempt attempt = task(job, id).attempt(id);
-        require(attempt != null && attempt.running(), id + " does not run");
+        require(attempt != null && attempt.running(), id, "does not run");
         return attempt;
     }
 
     private static Task withOutput(Job job, AttemptId id) {
         Task task = task(job, id);
-        require(task.done() && job.graph().leavesOutputs(id.stage()), "the task of " + id + " has no map output");
+        require(task.done() && job.graph().leavesOutputs(id.stage()), id, "is of a task that has no map output");
         return task;
     }
 
@@ -234,6 +233,13 @@ final class JobChanges {
     static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Formats the id only if it must, since that takes longer than all else that is done for a task. */
+    private static void require(boolean holds, AttemptId id, String otherwise) {
+        if (!holds) {
+            require(false, id + " " + otherwise);
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The stages of a job and the edges between them, as they were submitted. Commit work is not among them. */
-final class StageGraph {
+final class JobGraph {
     private final List<Stage> stages = new ArrayList<>();
     private final Map<Integer, Stage> byNumber = new HashMap<>();
 
@@ -38,7 +38,7 @@ final class StageGraph {
     }
 
     /** Throws an IllegalArgumentException, with a clause for the submitter, if no job can have these stages. */
-    StageGraph(List<StageSpec> specs) {
+    JobGraph(List<StageSpec> specs) {
         if (specs.size() > StageSpec.MAX_STAGES) {
             throw new IllegalArgumentException(
                     "there are " + specs.size() + ", and the limit is " + StageSpec.MAX_STAGES);

@@ -3,7 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.List;
 import java.util.Map;

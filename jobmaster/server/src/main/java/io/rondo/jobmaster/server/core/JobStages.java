@@ -4,10 +4,11 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Completion;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.Map;
 final class JobStages {
     private static final StageTasks NO_TASKS = StageTasks.of(0);
 
-    private final StageGraph graph;
+    private final JobGraph graph;
 
     /** By the positions of the stages; null for one that is skipped. */
     private final StageTasks[] tasks;
@@ -25,27 +26,32 @@ final class JobStages {
     private final CompactCounters counters;
     private final StageSchedule schedule;
 
+    /** The positions of the stages with running attempts; never changed. */
+    private final BitSet running;
+
     private JobStages(
-            StageGraph graph,
+            JobGraph graph,
             StageTasks[] tasks,
             Map<Integer, Choice> choices,
             CompactCounters counters,
-            StageSchedule schedule) {
+            StageSchedule schedule,
+            BitSet running) {
         this.graph = graph;
         this.tasks = tasks;
         this.choices = choices;
         this.counters = counters;
         this.schedule = schedule;
+        this.running = running;
     }
 
     static JobStages of(List<StageSpec> specs) {
-        StageGraph graph = new StageGraph(specs);
+        JobGraph graph = new JobGraph(specs);
         StageTasks[] tasks =
                 specs.stream().map(spec -> StageTasks.of(spec.tasks())).toArray(StageTasks[]::new);
-        return new JobStages(graph, tasks, Map.of(), CompactCounters.NONE, scheduleOf(graph, tasks));
+        return new JobStages(graph, tasks, Map.of(), CompactCounters.NONE, scheduleOf(graph, tasks), new BitSet());
     }
 
-    private static StageSchedule scheduleOf(StageGraph graph, StageTasks[] tasks) {
+    private static StageSchedule scheduleOf(JobGraph graph, StageTasks[] tasks) {
         return new StageSchedule(graph, stage -> completion(tasks[stage.position()]));
     }
 
@@ -56,12 +62,17 @@ final class JobStages {
         return tasks.count(Condition.FINISHED) == tasks.size() ? Completion.OUTPUTS_LOST : Completion.UNFINISHED;
     }
 
-    StageGraph graph() {
+    JobGraph graph() {
         return graph;
     }
 
     StageSchedule schedule() {
         return schedule;
+    }
+
+    /** The stages with running attempts, found without a look at all others. */
+    List<Stage> running() {
+        return running.stream().mapToObj(graph.all()::get).toList();
     }
 
     /** The sums of the counters of finished tasks. */
@@ -92,8 +103,11 @@ final class JobStages {
         int position = graph.find(number).position();
         StageTasks[] changed = tasks.clone();
         changed[position] = next;
+        BitSet runs = new BitSet();
+        runs.or(running);
+        runs.set(position, next.count(Condition.RUNNING) > 0);
         boolean same = completion(tasks[position]) == completion(next);
-        return new JobStages(graph, changed, choices, counters, same ? schedule : scheduleOf(graph, changed));
+        return new JobStages(graph, changed, choices, counters, same ? schedule : scheduleOf(graph, changed), runs);
     }
 
     /** Records the choice of a planning stage, and takes the tasks from the stages that it skips. */
@@ -102,12 +116,12 @@ final class JobStages {
         choice.skipped().forEach(number -> changed[graph.find(number).position()] = null);
         Map<Integer, Choice> more = new HashMap<>(choices);
         more.put(planning, choice);
-        return new JobStages(graph, changed, Map.copyOf(more), counters, scheduleOf(graph, changed));
+        return new JobStages(graph, changed, Map.copyOf(more), counters, scheduleOf(graph, changed), running);
     }
 
     /** Replaces a part of the sums of counters. */
     JobStages withCounters(Map<String, Long> before, Map<String, Long> after) {
-        return new JobStages(graph, tasks, choices, counters.plus(before, -1).plus(after, 1), schedule);
+        return new JobStages(graph, tasks, choices, counters.plus(before, -1).plus(after, 1), schedule, running);
     }
 
     /**

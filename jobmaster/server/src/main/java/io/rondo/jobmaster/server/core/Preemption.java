@@ -2,11 +2,11 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnded;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
-import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,17 +16,17 @@ import java.util.List;
  * have not failed. An attempt that has fetched all its inputs goes on.
  */
 final class Preemption {
-    /** A task that reads a shuffle reports at most this progress while it fetches. A map reports none. */
-    private static final double FETCHING = 0.4;
+
+    /** Tasks compute their progress, and 0.4 * 3 / 3 is more than 0.4. */
+    private static final double ROUNDING = 1e-9;
 
     private Preemption() {}
 
     static List<JobRecord> of(Job job, LiveProgress live, long now) {
         List<JobRecord> records = new ArrayList<>();
-        for (Stage stage : job.graph().all()) {
+        for (Stage stage : job.stages().running()) {
             Readiness readiness = job.schedule().of(stage);
-            boolean mayRun = readiness == Readiness.READY || readiness == Readiness.EARLY && !job.failsOnAny();
-            if (mayRun || job.tasks(stage).count(Condition.RUNNING) == 0) {
+            if (readiness == Readiness.READY || readiness == Readiness.EARLY && !job.failsOnAny()) {
                 continue;
             }
             for (Attempt attempt : Job.running(job.tasks(stage))) {
@@ -42,7 +42,7 @@ final class Preemption {
     }
 
     private static boolean fetches(AttemptId id, LiveProgress live) {
-        return live.fraction(id) <= (id.kind() == StageKind.MAP ? 0 : FETCHING);
+        return live.fraction(id) <= (id.kind() == StageKind.MAP ? 0 : Report.Progress.FETCHING + ROUNDING);
     }
 
     private static JobRecord cancelled(Attempt attempt, String why, long now) {

@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnded;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptPrepared;
@@ -17,7 +18,6 @@ import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -106,7 +106,7 @@ final class ReportHandler {
     }
 
     /** The job's own code can send any report. {@link CommandRules} has checked that it fits the kind of the stage. */
-    private static boolean mayEndWith(StageGraph graph, Report report) {
+    private static boolean mayEndWith(JobGraph graph, Report report) {
         Stage stage = graph.find(report.attempt().stage());
         if (report instanceof Report.MapDone done) {
             return stage.leavesOutputs() && stage.spec().writes() == (done.manifest() != null);

@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class StageSchedule {
     private final Map<Readiness, List<Stage>> byReadiness;
     private final List<Stage> neededStages;
 
-    StageSchedule(StageGraph graph, Function<Stage, Completion> completion) {
+    StageSchedule(JobGraph graph, Function<Stage, Completion> completion) {
         List<Stage> stages = graph.all();
         BitSet due = new BitSet();
         for (int i = stages.size() - 1; i >= 0; i--) {
@@ -62,7 +62,7 @@ final class StageSchedule {
     }
 
     /** A planning task reads so little that it gains nothing by an early start. */
-    private Readiness byInputs(StageGraph graph, Stage stage) {
+    private Readiness byInputs(JobGraph graph, Stage stage) {
         List<Stage> missing = stage.inputs().stream()
                 .map(graph::find)
                 .filter(input -> of(input) != Readiness.SETTLED)

@@ -67,9 +67,9 @@ final class SubmissionRules {
     }
 
     private static void checkStages(JobSubmission submission) {
-        StageGraph graph;
+        JobGraph graph;
         try {
-            graph = new StageGraph(submission.stages());
+            graph = new JobGraph(submission.stages());
         } catch (IllegalArgumentException e) {
             throw new RondoException(
                     ErrorKind.USER, "bad-submission", "The job's stages are not valid: " + e.getMessage() + ".", e);

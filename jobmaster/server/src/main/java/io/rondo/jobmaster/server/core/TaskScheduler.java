@@ -4,7 +4,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
@@ -101,6 +101,9 @@ final class TaskScheduler {
                     readiness == Readiness.READY ? room(job, stage, worker, load) : earlyRoom(job, stage, worker, load);
             if (room > 0) {
                 load.add(new StageOf(job.id(), stage.number()), chooseTasks(job, stage.number(), worker, room, chosen));
+            }
+            if (readiness == Readiness.READY && load.all() >= worker.slots() && !load.waits(job)) {
+                return; // hundreds of further stages may be ready
             }
         }
     }

@@ -3,7 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.undo.UndoLog;
 import io.rondo.base.undo.UndoSortedMap;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.jobmaster.server.core.StageGraph.Stage;
+import io.rondo.jobmaster.server.core.JobGraph.Stage;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +46,13 @@ final class WorkerLoad {
     /** Those of {@link #takenFor} that no maps take. */
     int takenByReducesFor(Job job, Stage stage) {
         return count(other -> StageKind.of(other.number()) != StageKind.MAP && !shares(job, stage, other));
+    }
+
+    /** Whether a task of the job is here whose stage is not ready. Only such a one shares its slot with a ready one. */
+    boolean waits(Job job) {
+        return count(other -> other.job().equals(job.id())
+                        && job.schedule().of(job.graph().find(other.number())) != Readiness.READY)
+                > 0;
     }
 
     private static boolean shares(Job job, Stage stage, StageOf other) {

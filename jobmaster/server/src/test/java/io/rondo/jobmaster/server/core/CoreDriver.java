@@ -204,7 +204,7 @@ final class CoreDriver {
 
     /** The report of success that fits the attempt's stage. A planning task skips nothing. */
     Report end(AttemptId attempt) {
-        StageGraph.Stage stage = core.job(attempt.job()).graph().find(attempt.stage());
+        JobGraph.Stage stage = core.job(attempt.job()).graph().find(attempt.stage());
         return switch (attempt.kind()) {
             case MAP, REDUCE ->
                 stage.leavesOutputs()

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Answers questions about lists of stages, independently of {@link StageGraph}. */
+/** Answers questions about lists of stages, independently of {@link JobGraph}. */
 final class Graphs {
     private Graphs() {}
 

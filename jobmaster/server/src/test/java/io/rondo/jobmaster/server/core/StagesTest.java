@@ -127,6 +127,7 @@ class StagesTest {
         runs("v", "map-00000-0");
         runs("v", "reduce-00000-0");
         AttemptId waiting = gets("w", "reduce2-00000-0");
+        driver.report("w", new Report.Progress(waiting, Math.nextUp(Report.Progress.FETCHING), Map.of()));
         onlySurvivor("w");
         assertEquals(Attempt.State.CANCELLED, state(waiting));
         commits(job, runs("w", "map-00000-1"), runs("w", "reduce-00000-1"), runs("w", "reduce2-00000-1"));
