@@ -1,5 +1,9 @@
 package io.rondo.examples;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -121,18 +125,24 @@ class ExamplesTest {
         assertEquals(List.of("green\tb", "red\ta b"), lines(directory.resolve("out")));
     }
 
-    @Test
-    void secondarySortSeesTheLatestReadingFirst(MiniCluster cluster) throws IOException {
+    @ParameterizedTest @ValueSource(classes = {SecondarySort.class, LatestReading.class}) void theLatestReadingIsComparedWithTheOneBefore(Class<? extends Program> program, MiniCluster cluster) throws IOException {
         Path input = file("in", "x,3,10\ny,1,5\nx,9,-2\nx,5,4\n");
-        assertSucceeded(cluster.run(SecondarySort.class, 1, input.toString(), out()));
+        assertSucceeded(cluster.run(program, 1, input.toString(), out()));
         assertEquals(List.of("x\t9 -2 -6", "y\t1 5 0"), lines(directory.resolve("out")));
     }
 
     @Test
-    void joinCombinesCustomersWithTheirOrders(MiniCluster cluster) throws IOException {
+void topWordsWritesAllCountsAndTheTenLargest(MiniCluster cluster) throws IOException {
+Path input = file("in", IntStream.rangeClosed(1, 12).mapToObj(n -> (" w" + n).repeat(n)).collect(Collectors.joining("\n")));
+Path top = directory.resolve("top");
+assertSucceeded(cluster.run(TopWords.class, 3, input.toString(), out(), top.toString()));
+assertEquals(12, lines(directory.resolve("out")).size());
+assertEquals(IntStream.iterate(12, n -> n - 1).limit(10).mapToObj(n -> "w" + n + "\t" + n).toList(), lines(top)); }
+
+@ParameterizedTest @ValueSource(classes = {Join.class, ReduceSideJoin.class}) void joinCombinesCustomersWithTheirOrders(Class<? extends Program> program, MiniCluster cluster) throws IOException {
         Path customers = file("customers", "1\tAnn\n2\tBob\n");
         Path orders = file("orders", "2\tpen\n1\tink\n2\tcup\n3\tlost\n");
-        assertSucceeded(cluster.run(Join.class, 1, customers.toString(), orders.toString(), out()));
+        assertSucceeded(cluster.run(program, 1, customers.toString(), orders.toString(), out()));
         List<String> lines = lines(directory.resolve("out"));
         lines.sort(null);
         assertEquals(List.of("Ann\tink", "Bob\tcup", "Bob\tpen"), lines);

@@ -21,7 +21,7 @@ record Grouping(
         boolean totalOrder,
         int reducers,
         List<String> components,
-        SecondarySort order,
+        GroupOrder order,
         Function2<Object, Object, Boolean> split) {
     static final Grouping NONE = new Grouping(null, null, false, 0, List.of(), null, null);
 
@@ -72,7 +72,7 @@ record Grouping(
         return new Grouping(combiner, partitioner, totalOrder, reducers, names, order, split);
     }
 
-    Grouping sortedBy(SecondarySort sort) {
+    Grouping sortedBy(GroupOrder sort) {
         Refusals.refuseRepeated(order != null, "sortedBy", "Sort by a record that has all fields of the order.");
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, sort, split);
     }
@@ -130,7 +130,7 @@ record Grouping(
                 values,
                 Optional.ofNullable(combiner),
                 Optional.ofNullable(
-                        order == null || partitioner == null ? partitioner : SecondarySort.ofOwnKeys(partitioner)),
+                        order == null || partitioner == null ? partitioner : GroupOrder.ofOwnKeys(partitioner)),
                 totalOrder,
                 reducers);
     }

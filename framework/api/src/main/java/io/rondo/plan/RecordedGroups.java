@@ -63,7 +63,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
 
     private Grouped<K, V> sortedBy(Function1<? super V, ?> order, boolean descending) {
         Refusals.requireArgument(order, "sortedBy");
-        return choose("sortedBy", grouping.sortedBy(new SecondarySort((Function1<Object, Object>) order, descending)));
+        return choose("sortedBy", grouping.sortedBy(new GroupOrder((Function1<Object, Object>) order, descending)));
     }
 
     @Override

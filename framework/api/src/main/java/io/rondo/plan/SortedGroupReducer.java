@@ -29,7 +29,7 @@ final class SortedGroupReducer implements Reducer<Object, Object, Object, Object
 
     @Override
     public void reduce(Object key, Iterable<Object> values, Emitter<Object, Object> out) throws Exception {
-        Object own = grouping.order() == null ? key : SecondarySort.ownKey(key);
+        Object own = grouping.order() == null ? key : GroupOrder.ownKey(key);
         if (grouping.split() == null) {
             reducer.reduce(own, values, out);
             return;

@@ -11,7 +11,7 @@ public final class InputPosition {
 
     private String uri;
     private long offset;
-    private Object key;
+    private Object key; private Object failedKey;
     private long changes;
 
     void record(String inputUri, long byteOffset) {
@@ -25,7 +25,10 @@ public final class InputPosition {
         key = groupKey;
     }
 
-    /** How often the position has changed. */
+    /** Names a key in place of the position, from now on. The first call counts, since it comes from the failed step. */
+void failedAt(Object recordKey) { failedKey = failedKey == null ? recordKey : failedKey; }
+
+/** How often the position has changed. */
     long changes() {
         return changes;
     }
@@ -37,7 +40,7 @@ public final class InputPosition {
     }
 
     @Override
-    public String toString() {
+    public String toString() { if (failedKey != null) { return "the join of key " + shortened(failedKey); }
         if (uri != null) {
             return "input " + uri + ", record at byte offset " + offset;
         }

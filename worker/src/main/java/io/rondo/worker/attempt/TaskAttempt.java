@@ -258,4 +258,7 @@ final class TaskAttempt implements TaskHost {
     public Path scratch() throws IOException {
         return Files.createDirectories(scratch);
     }
+
+@Override
+public void failedAt(Object key) { attempt.position().failedAt(key); }
 }

@@ -1,5 +1,6 @@
 package io.rondo.worker.sort;
 
+import io.rondo.plan.codec.Codecs;
 import io.rondo.api.Combiner;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.LongValueCodec;
@@ -27,7 +28,7 @@ import java.util.List;
  * tag     hash:24 length:8 entry:32     length is at most 255; entry counts from 1, so a tag of 0 is a free slot
  * first   the key's first eight bytes, padded with zeros
  * second  the next eight bytes, padded likewise
- * value   the value if values are longs; other values are in FoldedObjects
+ * value   the value if values are longs or doubles; other values are in FoldedObjects
  * </pre>
  *
  * Entries are numbered in the order of insertion, which is also the order of their keys in the arena.
@@ -66,7 +67,17 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     /** Objects may take this many times the arena's size. */
     private static final int OBJECT_SHARE = 2;
 
-    private final ShuffleShape<K, V> shape;
+    /**
+ * Table and keys of this size fit into a core's own cache, which had 2 MiB where this was measured. 34 million words on two
+ * threads took 109 ns a word with half as many slots, 102 with these and 107 with twice as many.
+ */
+private static final int CACHED_SLOTS = 1 << 17;
+/** A table outgrows the cache only if it has folded fewer records than this for each key. */
+private static final int GOOD_FOLDING = 2;
+
+private static final String DOUBLES = Codecs.value(Double.class).name();
+
+private final ShuffleShape<K, V> shape; private final boolean doubles;
     private final Combiner<V> fold;
     private final Arena arena;
     private final int maxSlots;
@@ -82,13 +93,17 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     private final FoldedObjects<V> objects;
     private final int maxObjectBytes;
     private int entries;
+/** The records that were added since the buffer was empty. */
+private long records;
+
+private final ByteOutput hashed = new ByteOutput(64);
 
     FoldBuffer(ShuffleShape<K, V> shape, int arenaBytes) {
         this.shape = shape;
         this.fold = shape.fold().orElseThrow();
         this.arena = new Arena(arenaBytes);
         this.maxSlots = Integer.highestOneBit(Math.max(FIRST_SLOTS, arenaBytes / ARENA_PER_SLOT));
-        boolean primitive = shape.values() instanceof LongValueCodec;
+        this.doubles = shape.values().name().equals(DOUBLES); boolean primitive = doubles || shape.values() instanceof LongValueCodec;
         this.objects = primitive ? null : new FoldedObjects<>(fold, shape.values());
         this.maxObjectBytes = OBJECT_SHARE * arenaBytes;
         makeTable(FIRST_SLOTS);
@@ -108,7 +123,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         for (int entry = 0; entry < entries; entry++) {
             int from = slots[entry];
             int start = keyAt[entry];
-            long hash = hash(before[from + FIRST], before[from + SECOND], start, keyAt[entry + 1] - start);
+            long hash = hash(before[from + FIRST], before[from + SECOND], arena.bytes, start, keyAt[entry + 1] - start);
             int to = SLOT * ((int) hash & mask);
             while (table[to] != 0) {
                 to = to + SLOT & table.length - 1;
@@ -124,7 +139,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
             return false;
         }
         int start = arena.position;
-        boolean added = false;
+        boolean added = false; records++;
         try {
             arena.begin(entries == 0);
             shape.keys().write(key, arena);
@@ -146,9 +161,8 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     private boolean addEncoded(int start, V value) {
         int length = arena.position - start;
         byte[] bytes = arena.bytes;
-        long first = (long) LONGS.get(bytes, start) & MASKS[Math.min(length, 8)];
-        long second = (long) LONGS.get(bytes, start + 8) & MASKS[Math.max(0, Math.min(length - 8, 8))];
-        long hash = hash(first, second, start, length);
+        long first = word(bytes, start, length); long second = word(bytes, start + 8, length - 8);
+        long hash = hash(first, second, bytes, start, length);
         long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << 32;
         int slot = SLOT * ((int) hash & mask);
         for (long tag = table[slot]; tag != 0; tag = table[slot]) {
@@ -161,15 +175,15 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
             slot = slot + SLOT & table.length - 1;
         }
         if (entries == capacity) {
-            if (mask + 1 == maxSlots) {
+            if (mask + 1 == maxSlots || mask + 1 == CACHED_SLOTS && records > GOOD_FOLDING * (long) entries) {
                 return false;
             }
-            makeTable(Math.min(maxSlots, GROWTH * (mask + 1)));
+            int grown = Math.min(maxSlots, GROWTH * (mask + 1)); makeTable(mask + 1 < CACHED_SLOTS ? Math.min(CACHED_SLOTS, grown) : grown);
             return addEncoded(start, value);
         }
         int entry = entries;
         if (objects == null) {
-            table[slot + VALUE] = (Long) value;
+            table[slot + VALUE] = toBits(value);
         } else {
             objects.insert(entry, value);
         }
@@ -182,9 +196,22 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         return true;
     }
 
-    private long hash(long first, long second, int start, int length) {
+    /** Up to eight bytes, padded with zeros. */
+private static long word(byte[] bytes, int start, int length) { return (long) LONGS.get(bytes, start) & MASKS[Math.max(0, Math.min(length, 8))]; }
+
+/** Whether the table is larger than the cache. */
+boolean isLarge() { return mask >= CACHED_SLOTS; }
+
+/** The bits of a key's hash that choose its slot. */
+int hashOf(K key) { hashed.position = 0; shape.keys().write(key, hashed); hashed.ensure(INLINE); int length = hashed.position;
+return (int) hash(word(hashed.bytes, 0, length), word(hashed.bytes, 8, length - 8), hashed.bytes, 0, length); }
+
+/** Reads the slot of a hash into the cache. */
+long touch(int hash) { int slot = SLOT * (hash & mask); return table[slot] + table[slot + VALUE]; }
+
+private static long hash(long first, long second, byte[] bytes, int start, int length) {
         long hash = mix(mix(length * FACTOR ^ first) + second);
-        return length <= INLINE ? hash : hash ^ KeyHash.hash(arena.bytes, start + INLINE, length - INLINE);
+        return length <= INLINE ? hash : hash ^ KeyHash.hash(bytes, start + INLINE, length - INLINE);
     }
 
     /** Multiplies, then mixes the upper half into the lower, which chooses the slot. */
@@ -212,10 +239,9 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         return (long) LONGS.get(bytes, known + last) == (long) LONGS.get(bytes, start + last);
     }
 
-    @SuppressWarnings("unchecked")
     private void foldInto(int slot, int entry, V value) {
         if (objects == null) {
-            table[slot + VALUE] = (Long) fold.combine((V) (Long) table[slot + VALUE], value);
+            table[slot + VALUE] = toBits(fold.combine(fromBits(table[slot + VALUE]), value));
         } else {
             objects.fold(entry, value);
         }
@@ -244,16 +270,17 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         List<MapOutput.Segment> segments = new ArrayList<>();
         SegmentWriter writer = new SegmentWriter(out);
         ByteOutput value = new ByteOutput(64);
-        long offset = 0;
+        long offset = 0; long[] numbers = new long[objects == null ? entries : 0];
         for (int partition = 0; partition < shape.partitions(); partition++) {
             int from = buckets.start(partition);
             int to = buckets.start(partition + 1);
             sort.sort(buckets.pointers(), from, to);
-            writer.begin();
+            for (int i = from; i < to && objects == null; i++) { // a loop of its own, in which cache misses overlap
+ numbers[i] = table[slots[buckets.pointers()[i]] + VALUE]; } writer.begin();
             for (int i = from; i < to; i++) {
                 int entry = buckets.pointers()[i];
                 value.position = 0;
-                shape.values().write(value(entry), value);
+                shape.values().write(objects == null ? fromBits(numbers[i]) : objects.get(entry), value);
                 writer.write(arena.bytes, keys.offset(entry), keys.length(entry), value.bytes, 0, value.position);
             }
             segments.add(writer.end(offset));
@@ -263,9 +290,9 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     }
 
     @SuppressWarnings("unchecked")
-    private V value(int entry) {
-        return objects == null ? (V) (Long) table[slots[entry] + VALUE] : objects.get(entry);
-    }
+    private V fromBits(long bits) { return (V) (doubles ? (Object) Double.longBitsToDouble(bits) : (Object) bits); }
+
+private long toBits(V value) { return doubles ? Double.doubleToRawLongBits((Double) value) : (Long) value; }
 
     /** The keys, by number of their entry. */
     private final class Keys implements PointerSort.Keys {
@@ -292,6 +319,6 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         if (objects != null) {
             objects.clear(entries);
         }
-        entries = 0;
+        records = 0; entries = 0;
     }
 }

@@ -31,6 +31,8 @@ final class FoldedObjects<V> {
     private int[] sizes = {};
     private int[] folds = {};
     private long held;
+/** The class of the last value that needed no copy. */
+private Class<?> uncopied;
 
     FoldedObjects(Combiner<V> fold, Codec<V> codec) {
         this.fold = fold;
@@ -48,7 +50,7 @@ final class FoldedObjects<V> {
     }
 
     void insert(int entry, V value) {
-        V inserted = immutableCopy(Objects.requireNonNull(value, "a value to be folded is null"));
+        V inserted = immutableCopy(value);
         int size = varies ? encodedSize(inserted) : codec.fixedLength();
         objects[entry] = inserted;
         held += OVERHEAD + size;
@@ -62,7 +64,7 @@ final class FoldedObjects<V> {
         V left = get(entry);
         V right = immutableCopy(value);
         V folded = fold.combine(left, right);
-        if (folded != left && folded != right && !ImmutableTypes.isImmutable(folded)) {
+        if (folded != left && folded != right ) {
             folded = immutableCopy(folded); // the combiner may return the same object each time, with other content
         }
         if (varies) {
@@ -77,11 +79,10 @@ final class FoldedObjects<V> {
         objects[entry] = folded;
     }
 
-    /** Records are always encoded: their accessors may throw, which must fail this emit and not a later spill. */
     private V immutableCopy(V value) {
-        if (value instanceof Accumulator || !(value instanceof Record) && ImmutableTypes.isImmutable(value)) {
-            return value;
-        }
+Objects.requireNonNull(value, "a value to be folded is null");
+if (value.getClass() == uncopied) { return value; }
+if (value instanceof Accumulator || ImmutableTypes.isImmutable(value)) { uncopied = value.getClass(); return value; }
         scratch.position = 0;
         codec.write(value, scratch);
         // a fresh array, since the copy may be a view of it

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Encodes a record, or a similar class ({@link Properties}), as the encodings of its components, one after the other.
+ * Encodes a key that is a record, or a similar class ({@link Properties}), as the encodings of its components, one after the other.
  * So records are ordered by their components, with null first.
  *
  * <p>A primitive component is written as it is. Any other component of fixed length has 0x01 before it, or is 0x00 for
@@ -28,7 +28,7 @@ final class RecordCodec<T> implements Codec<T> {
 
     private final String name;
     private final List<Part> parts;
-    private final MethodHandle build;
+    private final Properties properties;
     private final int groupParts;
     private final ByteOutput scratch = new ByteOutput(64);
     private final ByteInput nested = new ByteInput();
@@ -39,12 +39,12 @@ final class RecordCodec<T> implements Codec<T> {
      * @param fixed the length of its encodings, or -1
      * @param mark the number of bytes before it that tell whether it is null: 0 or 1
      */
-    private record Part(String name, MethodHandle get, Codec<Object> codec, boolean descending, int fixed, int mark) {}
+    private record Part(String name, Properties.Property property, Codec<Object> codec, boolean descending, int fixed, int mark) {}
 
-    private RecordCodec(String name, List<Part> parts, MethodHandle build, int groupParts) {
+    private RecordCodec(String name, List<Part> parts, Properties properties, int groupParts) {
         this.name = name;
         this.parts = parts;
-        this.build = build;
+        this.properties = properties;
         this.groupParts = groupParts;
     }
 
@@ -57,13 +57,13 @@ final class RecordCodec<T> implements Codec<T> {
             int fixed = codec.fixedLength();
             parts.add(new Part(
                     property.name(),
-                    property.get(),
+                    property,
                     codec,
                     property.descending(),
                     fixed,
                     property.primitive() || fixed < 0 ? 0 : 1));
         }
-        return new RecordCodec<>(type.toString(), List.copyOf(parts), properties.constructor(), parts.size());
+        return new RecordCodec<>(type.toString(), List.copyOf(parts), properties, parts.size());
     }
 
     /** A record without components has no bytes. */
@@ -88,13 +88,13 @@ final class RecordCodec<T> implements Codec<T> {
                         + ". Put it into the value, or use a type that has one.");
             }
         }
-        return new RecordCodec<>(name, parts, build, components.size());
+        return new RecordCodec<>(name, parts, properties, components.size());
     }
 
     @Override
     public void write(T value, ByteOutput out) {
         for (Part part : parts) {
-            Object component = get(part, value);
+            Object component = part.property.of(value);
             if (part.fixed >= 0 && !part.descending && part.mark == 0) {
                 part.codec.write(component, out);
             } else if (part.fixed >= 0) {
@@ -105,15 +105,7 @@ final class RecordCodec<T> implements Codec<T> {
         }
     }
 
-    private static Object get(Part part, Object value) {
-        try {
-            return (Object) part.get.invokeExact(value);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
-    }
+    
 
     private void writeFixed(Part part, Object component, ByteOutput out) {
         int flip = part.descending ? 0xFF : 0;
@@ -173,13 +165,7 @@ final class RecordCodec<T> implements Codec<T> {
         for (int i = 0; i < values.length; i++) {
             values[i] = readPart(parts.get(i), in);
         }
-        try {
-            return (T) (Object) build.invokeExact(values);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException("the constructor of " + name + " failed", e);
-        }
+        return (T) properties.build(values);
     }
 
     private Object readPart(Part part, ByteInput in) {

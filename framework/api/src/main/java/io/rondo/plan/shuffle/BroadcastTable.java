@@ -43,7 +43,7 @@ public final class BroadcastTable {
     /** Adds a copy of a record. Its key begins at index 0. */
     public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
         int hash = (int) KeyHash.hash(key, 0, keyLength);
-        int slot = slot(hash, key, keyLength, filling);
+        int slot = slot(hash, key, 0, keyLength, filling);
         int next = (int) slots[slot];
         int address = allocate(MAX_HEADER + keyLength + valueLength);
         INTS.set(tail.bytes, tail.position, next);
@@ -86,21 +86,29 @@ public final class BroadcastTable {
     }
 
     /** The slot of the key, or the free one where it belongs. */
-    private int slot(int hash, byte[] key, int length, ByteInput entry) {
+    private int slot(int hash, byte[] key, int from, int to, ByteInput entry) {
         for (int slot = hash & slots.length - 1; ; slot = slot + 1 & slots.length - 1) {
             if (slots[slot] == 0) {
                 return slot;
             }
             if ((int) (slots[slot] >>> Integer.SIZE) == hash) {
                 int keyLength = open((int) slots[slot], entry);
-                if (Arrays.equals(key, 0, length, entry.bytes, entry.position - keyLength, entry.position)) {
+                if (Arrays.equals(key, from, to, entry.bytes, entry.position - keyLength, entry.position)) {
                     return slot;
                 }
             }
         }
     }
 
-    /** Points the input at an entry's value, and returns the length of the key before it. */
+    /** The first slot that has this hash or is free. */
+private int firstOfHash(int hash) { int slot = hash & slots.length - 1;
+while (slots[slot] != 0 && (int) (slots[slot] >>> Integer.SIZE) != hash) { slot = slot + 1 & slots.length - 1; }
+return slot; }
+
+/** Reads the cache lines of a short entry. */
+private int touch(int address) { byte[] page = pages[address >>> PAGE_BITS]; return address == 0 ? 0 : page[address & PAGE - 1] + page[address + 32 & PAGE - 1]; }
+
+/** Points the input at an entry's value, and returns the length of the key before it. */
     private int open(int address, ByteInput entry) {
         entry.bytes = pages[address >>> PAGE_BITS];
         entry.position = (address & PAGE - 1) + Integer.BYTES;
@@ -128,6 +136,8 @@ public final class BroadcastTable {
         private final ByteOutput encoded = new ByteOutput(64);
         private final ByteInput entry = new ByteInput();
         private int address;
+/** The sum of prefetched bytes. Without it, the compiler would not read them. */
+@SuppressWarnings("unused") private int touched;
 
         private Reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
             this.keyCodec = keyCodec;
@@ -139,11 +149,29 @@ public final class BroadcastTable {
             encoded.position = 0;
             keyCodec.write(key, encoded);
             int hash = (int) KeyHash.hash(encoded.bytes, 0, encoded.position);
-            address = (int) slots[slot(hash, encoded.bytes, encoded.position, entry)];
+            address = (int) slots[slot(hash, encoded.bytes, 0, encoded.position, entry)];
             return hasNext();
         }
 
-        /** Whether the keys are of the type Void. */
+        /**
+ * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table misses the
+ * cache twice. The short loops here let the processor wait for many misses at the same time (group prefetching: Chen et
+ * al., ICDE 2004).
+ */
+public int[] findAll(Object[] wanted, int count) {
+int[] ends = new int[count + 1]; int[] hashes = new int[count]; int[] places = new int[count];
+encoded.position = 0;
+for (int i = 0; i < count; i++) { keyCodec.write(wanted[i], encoded); ends[i + 1] = encoded.position; hashes[i] = (int) KeyHash.hash(encoded.bytes, ends[i], ends[i + 1] - ends[i]); }
+for (int i = 0; i < count; i++) { places[i] = (int) slots[hashes[i] & slots.length - 1]; }
+for (int i = 0; i < count; i++) { places[i] = places[i] == 0 ? 0 : (int) slots[firstOfHash(hashes[i])]; }
+for (int i = 0; i < count; i++) { touched += touch(places[i]); }
+for (int i = 0; i < count; i++) { places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)]; }
+return places; }
+
+/** Like {@link #find}, for a key that {@link #findAll} has searched. */
+public boolean moveTo(int place) { address = place; return hasNext(); }
+
+/** Whether the keys are of the type Void. */
         public boolean takesNull() {
             return keyCodec.fixedLength() == 0;
         }

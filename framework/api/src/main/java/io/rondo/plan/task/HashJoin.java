@@ -1,30 +1,68 @@
 package io.rondo.plan.task;
 
-import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.codec.DataType;
 import io.rondo.api.Mapper;
 import io.rondo.plan.codec.Copies;
-import io.rondo.plan.graph.Action;
-import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.api.Emitter;
 import java.util.function.UnaryOperator;
-
-/** Joins each record of the left side with its partners in a table of the whole right side. */
+/**
+ * Joins each record of the left side with its partners in a table of the whole right side. Immutable records are joined in
+ * batches, since the table finds many keys at once faster than one after the other.
+ */
 final class HashJoin implements Mapper<Object, Object, Object, Object> {
+    private static final int BATCH = 64;
+
     private final Function2<Object, Object, Object> function;
     private final boolean keepsLeft;
     private final UnaryOperator<Object> copyLeft;
     private final BroadcastTable.Reader right;
+    private final TaskHost host;
+    private final Object[] keys;
+    private final Object[] values;
+    private int waiting;
 
-    HashJoin(Action.Join join, BroadcastTable table) {
+    HashJoin(Action.Join join, DataType keyType, BroadcastTable table, TaskHost host) {
         this.function = join.function();
         this.keepsLeft = join.type().keepsLeft();
         this.copyLeft = Copies.of(join.leftType());
         this.right = table.reader(join.right().keys(), join.right().values());
+        this.host = host;
+        this.keys = new Object[Copies.needed(keyType) || Copies.needed(join.leftType()) ? 1 : BATCH];
+        this.values = new Object[keys.length];
     }
 
     @Override
-    public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
-        if (!right.find(key) && keepsLeft) {
+public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+        if (key == null && !right.takesNull()) {
+            throw new IllegalArgumentException("A record to be joined has null as its key. Its value: " + value);
+        }
+        keys[waiting] = key;
+        values[waiting++] = value;
+        if (waiting == keys.length) {
+            cleanup(out);
+        }
+    }
+
+    /** Joins the records that wait. */
+    @Override
+public void cleanup(Emitter<Object, Object> out) throws Exception {
+        int[] places = right.findAll(keys, waiting);
+        waiting = 0;
+        for (int i = 0; i < places.length; i++) {
+            try {
+                join(keys[i], values[i], places[i], out);
+            } catch (Exception | Error e) {
+                host.failedAt(keys[i]);
+                throw e;
+            }
+        }
+    }
+
+    private void join(Object key, Object value, int place, Emitter<Object, Object> out) throws Exception {
+        if (!right.moveTo(place) && keepsLeft) {
             out.emit(key, function.apply(value, null));
         }
         while (right.hasNext()) {

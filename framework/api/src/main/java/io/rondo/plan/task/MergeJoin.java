@@ -27,7 +27,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
     private final Codec<Object> keys;
     private final UnaryOperator<Object> copyLeft;
     private final Groups<ByteView, ByteView> right;
-    private final TaskContext context;
+    private final TaskHost host;
     private final ValueBuffer leftValues;
     private final ValueBuffer rightValues;
     private final ByteOutput encoded = new ByteOutput(64);
@@ -42,7 +42,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
         this.keys = join.left().keys();
         this.copyLeft = Copies.of(join.leftType());
         this.right = right;
-        this.context = host.context();
+        this.host = host;
         this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
         this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
         this.hasRight = right.nextGroup();
@@ -85,30 +85,34 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
 
     private void endGroup(Emitter<Object, Object> out) throws Exception {
         if (group != null && type == JoinType.COGROUP) {
-            out.emit(keys.decode(group), function.apply(leftValues, rightValues));
+            emit(keys.decode(group), leftValues, rightValues, out);
         }
         leftValues.clear();
         rightValues.clear();
     }
 
-    private void bufferRight() throws IOException {
+    /** Emits the result of a key that the task's input has passed. */
+private void emit(Object key, Object left, Object partner, Emitter<Object, Object> out) throws Exception {
+try { out.emit(key, function.apply(left, partner)); } catch (Exception | Error e) { host.failedAt(key); throw e; } }
+
+private void bufferRight() throws IOException {
         for (ByteView value : right.values()) {
-            context.progress();
+            host.context().progress();
             rightValues.addEncoded(value.bytes, value.offset, value.length);
         }
     }
 
     /** Moves past a group of the right side that has no partner. */
     private void passRight(Emitter<Object, Object> out) throws Exception {
-        context.progress();
+        host.context().progress();
         if (type.keepsRight()) {
             Object key = keys.decode(right.key().copy());
             bufferRight();
             if (type == JoinType.COGROUP) {
-                out.emit(key, function.apply(leftValues, rightValues));
+                emit(key, leftValues, rightValues, out);
             } else {
                 for (Object value : rightValues) {
-                    out.emit(key, function.apply(null, value));
+                    emit(key, null, value, out);
                 }
             }
             rightValues.clear();

@@ -1,5 +1,6 @@
 package io.rondo.plan.task;
 
+import io.rondo.plan.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
@@ -159,16 +160,16 @@ public final class Pipeline implements AutoCloseable {
             return planning;
         }
         boolean ofUser = operation instanceof Operation.Each each && each.each().code() == Action.Code.USER;
-        Link link = new Link(mapper(operation), output(operator, ofUser));
+        Link link = new Link(mapper(operation, operator.step().types()), output(operator, ofUser));
         links.put(operator.id(), link);
         return Emitters.through(link.mapper, link.out);
     }
 
-    private Mapper<Object, Object, Object, Object> mapper(Operation operation) throws Exception {
+    private Mapper<Object, Object, Object, Object> mapper(Operation operation, StepTypes types) throws Exception {
         if (operation instanceof Operation.Each each) {
             return each.each().mapper().get();
         } else if (operation instanceof Operation.HashJoin join) {
-            return new HashJoin(join.join(), host.table(join.right()));
+            return new HashJoin(join.join(), types.keys().get(), host.table(join.right()), host);
         } else if (operation instanceof Operation.MergeJoin join) {
             return new MergeJoin(join.join(), host.partition(join.right()), host);
         } else if (operation instanceof Operation.Measure measure) {

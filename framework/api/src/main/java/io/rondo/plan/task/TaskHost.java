@@ -34,4 +34,7 @@ public interface TaskHost {
 
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
+
+/** Names the key at which a step has failed, for the message. The task's input may be some records further. */
+default void failedAt(Object key) {}
 }

@@ -45,8 +45,7 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
 
     void addEncoded(byte[] bytes, int offset, int length) throws IOException {
         spillIfFull();
-        tail.writeLength(length);
-        tail.write(bytes, offset, length);
+        Delimited.writeEncoded(bytes, offset, length, tail);
     }
 
     private void spillIfFull() throws IOException {

@@ -14,11 +14,13 @@ import java.util.List;
  * it, since too many cost less than too few. The estimates of bytes only decide which side of a join is measured.
  */
 public final class SizeEstimates {
-    /**
-     * Table and keys of a fold should fit into a core's own cache, which had 2 MiB where this was measured. 34 million words
-     * on two threads took 109 ns a word with 1 MiB, 102 with 2 and 107 with 4.
-     */
-    private static final int FOLD_BUFFER = 2 << 20;
+    /** Even small workers have five times this much for each task. */
+private static final long MIN_FOLD_BUFFER = 2 << 20;
+
+private static final long MAX_FOLD_BUFFER = 256 << 20;
+/** Tasks in this process take one part in so many of their share of the heap for a fold's keys. */
+private static final int HEAP_DIVISOR = 30;
+
     /** So many open segments take 16 MiB, which small workers have too. */
     private static final int MERGE_WIDTH = 64;
 
@@ -32,7 +34,7 @@ public final class SizeEstimates {
      *
      * @param splits of each input
      */
-    public static JobSizes of(JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit) {
+    public static JobSizes of(JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit, long foldBuffer) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -52,10 +54,13 @@ public final class SizeEstimates {
                     above.stream().mapToLong(input -> inputBytes[input]).sum());
             steps.add(new JobSizes.StepSize((long) (bytes / divisor(step)), partitions, List.of()));
         }
-        return new JobSizes(splits.stream().map(List::size).toList(), steps, broadcastLimit, FOLD_BUFFER, MERGE_WIDTH);
+        return new JobSizes(splits.stream().map(List::size).toList(), steps, broadcastLimit, (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)), MERGE_WIDTH);
     }
 
-    private static int divisor(Step step) {
+    /** The fold buffer of tasks that run in this process. */
+static long localFoldBuffer(int slots) { return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR; }
+
+private static int divisor(Step step) {
         if (step.action() instanceof Action.Gather gather
                 && gather.format().fold().isPresent()) {
             return FOLD_DIVISOR;

@@ -12,7 +12,7 @@ import io.rondo.plan.codec.ResultTypes;
 import java.util.List;
 
 /** Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank. */
-record SecondarySort(Function1<Object, Object> rank, boolean descending) {
+record GroupOrder(Function1<Object, Object> rank, boolean descending) {
     private sealed interface CompositeKey {
         Object key();
     }
