@@ -1,10 +1,10 @@
 package io.rondo.benchmarks;
 
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +22,10 @@ final class BenchmarkTable {
             "wordcount-groups",
             "sort",
             "secondarysort",
-            "latest", "join", "join-reduce", "invertedindex",
+            "latest",
+            "join",
+            "join-reduce",
+            "invertedindex",
             "pagerank",
             "files",
             "skew-even",
@@ -78,7 +81,8 @@ final class BenchmarkTable {
             case "secondarysort" ->
                 withSpark(name, "The latest reading of each station.", inputs.readings(scaled(GIGABYTE)));
             case "invertedindex" -> withSpark(name, "The documents of each word.", inputs.documents(scaled(GIGABYTE)));
-            case "latest" -> latest(); case "join", "join-reduce" -> join(name);
+            case "latest" -> latest();
+            case "join", "join-reduce" -> join(name);
             case "pagerank" -> pageRank();
             case "files" -> files();
             case "skew-even" -> skew(name, false);
@@ -231,19 +235,34 @@ final class BenchmarkTable {
     }
 
     private BenchmarkRow latest() throws IOException {
-Path readings = inputs.readings(scaled(GIGABYTE));
-List<Contender> all = new ArrayList<>(new SqlEngines(directory).latest(readings));
-all.add(0, systems.rondo("Rondo", "latest", readings));
-return new BenchmarkRow("latest", "The latest reading of each station, by a fold. " + megabytes(readings) + ".", "at most twice the time of the faster SQL engine", false, all); }
+        Path readings = inputs.readings(scaled(GIGABYTE));
+        List<Contender> all = new ArrayList<>(new SqlEngines(directory).latest(readings));
+        all.add(0, systems.rondo("Rondo", "latest", readings));
+        return new BenchmarkRow(
+                "latest",
+                "The latest reading of each station, by a fold. " + megabytes(readings) + ".",
+                "at most twice the time of the faster SQL engine",
+                false,
+                all);
+    }
 
-private BenchmarkRow join(String name) throws IOException {
+    private BenchmarkRow join(String name) throws IOException {
         long customers = scaled(2_000_000);
         Path known = inputs.customers(customers);
         Path orders = inputs.orders(scaled(GIGABYTE), customers);
         Contender rondo = systems.rondo("Rondo", name, known, orders);
-if (name.equals("join")) { List<Contender> all = new ArrayList<>(new SqlEngines(directory).join(known, orders)); all.add(0, rondo);
-return new BenchmarkRow(name, "Orders with their customers: " + megabytes(orders) + " and " + megabytes(known) + ".", "at most 1.3 times the time of the faster SQL engine", false, all); }
-return new BenchmarkRow(name,
+        if (name.equals("join")) {
+            List<Contender> all = new ArrayList<>(new SqlEngines(directory).join(known, orders));
+            all.add(0, rondo);
+            return new BenchmarkRow(
+                    name,
+                    "Orders with their customers: " + megabytes(orders) + " and " + megabytes(known) + ".",
+                    "at most 1.3 times the time of the faster SQL engine",
+                    false,
+                    all);
+        }
+        return new BenchmarkRow(
+                name,
                 "Orders with their customers, joined by the reduces. " + megabytes(orders) + ".",
                 "a third of Spark's time",
                 false,

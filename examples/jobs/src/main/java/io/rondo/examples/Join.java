@@ -1,10 +1,10 @@
 package io.rondo.examples;
 
-import io.rondo.api.Plan;
 import io.rondo.api.Args;
-import io.rondo.api.Text;
-import io.rondo.api.Program;
 import io.rondo.api.KeyValue;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
 
 /**
  * Joins customers ({@code id TAB name}) with their orders ({@code id TAB order}), and writes {@code name TAB order}. The engine
@@ -12,7 +12,7 @@ import io.rondo.api.KeyValue;
  */
 public final class Join implements Program {
     @Override
-public void define(Plan plan, Args args) {
+    public void define(Plan plan, Args args) {
         var customers = plan.read(KeyValue.text(args.get(0)));
         var orders = plan.read(KeyValue.text(args.get(1)));
         customers.join(orders, (name, order) -> name + '\t' + order).write(Text.values(args.get(2)));

@@ -1,19 +1,24 @@
 package io.rondo.examples;
 
-import io.rondo.api.Plan;
-import io.rondo.api.Emitter;
 import io.rondo.api.Args;
-import io.rondo.api.Text;
-import io.rondo.api.Program;
+import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+
 /**
  * Gives the same as {@link SecondarySort} by a fold. Each task keeps only the two latest readings of each station, so next to
  * nothing is shuffled.
  */
 public final class LatestReading implements Program {
     @Override
-public void define(Plan plan, Args args) {
-        plan.read(Text.lines(args.get(0))).map(Readings.class).fold(LastTwo::plus).map(LastTwo::text).write(Text.table(args.get(1)));
+    public void define(Plan plan, Args args) {
+        plan.read(Text.lines(args.get(0)))
+                .map(Readings.class)
+                .fold(LastTwo::plus)
+                .map(LastTwo::text)
+                .write(Text.table(args.get(1)));
     }
 
     /** The latest reading and the one before. A single reading stands for both, with the earliest possible day before it. */
@@ -25,13 +30,15 @@ public void define(Plan plan, Args args) {
             return other.day > dayBefore ? new LastTwo(day, degrees, other.day, other.degrees) : this;
         }
 
-        String text() { return day + " " + degrees + " " + (degrees - degreesBefore); }
+        String text() {
+            return day + " " + degrees + " " + (degrees - degreesBefore);
+        }
     }
 
     /** Parses lines {@code station,day,temperature}. Lines without three fields are skipped. */
     static final class Readings implements Mapper<Long, String, String, LastTwo> {
         @Override
-public void map(Long offset, String line, Emitter<String, LastTwo> out) {
+        public void map(Long offset, String line, Emitter<String, LastTwo> out) {
             int first = line.indexOf(',');
             int second = line.indexOf(',', first + 1);
             if (second >= 0 && line.indexOf(',', second + 1) < 0) {

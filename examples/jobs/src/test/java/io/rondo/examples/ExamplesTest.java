@@ -1,9 +1,5 @@
 package io.rondo.examples;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,9 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each example on a minicluster and compares its result with one that is computed in another way. */
 @MiniClusterTest(workers = 2)
@@ -125,27 +125,51 @@ class ExamplesTest {
         assertEquals(List.of("green\tb", "red\ta b"), lines(directory.resolve("out")));
     }
 
-    @ParameterizedTest @ValueSource(classes = {SecondarySort.class, LatestReading.class}) void theLatestReadingIsComparedWithTheOneBefore(Class<? extends Program> program, MiniCluster cluster) throws IOException {
+    @ParameterizedTest
+    @ValueSource(classes = {SecondarySort.class, LatestReading.class})
+    void theLatestReadingIsComparedWithTheOneBefore(Class<? extends Program> program, MiniCluster cluster)
+            throws IOException {
         Path input = file("in", "x,3,10\ny,1,5\nx,9,-2\nx,5,4\n");
         assertSucceeded(cluster.run(program, 1, input.toString(), out()));
         assertEquals(List.of("x\t9 -2 -6", "y\t1 5 0"), lines(directory.resolve("out")));
     }
 
     @Test
-void topWordsWritesAllCountsAndTheTenLargest(MiniCluster cluster) throws IOException {
-Path input = file("in", IntStream.rangeClosed(1, 12).mapToObj(n -> (" w" + n).repeat(n)).collect(Collectors.joining("\n")));
-Path top = directory.resolve("top");
-assertSucceeded(cluster.run(TopWords.class, 3, input.toString(), out(), top.toString()));
-assertEquals(12, lines(directory.resolve("out")).size());
-assertEquals(IntStream.iterate(12, n -> n - 1).limit(10).mapToObj(n -> "w" + n + "\t" + n).toList(), lines(top)); }
+    void topWordsWritesAllCountsAndTheTenLargest(MiniCluster cluster) throws IOException {
+        Path input = file(
+                "in",
+                IntStream.rangeClosed(1, 12).mapToObj(n -> (" w" + n).repeat(n)).collect(Collectors.joining("\n")));
+        Path top = directory.resolve("top");
+        assertSucceeded(cluster.run(TopWords.class, 3, input.toString(), out(), top.toString()));
+        assertEquals(12, lines(directory.resolve("out")).size());
+        assertEquals(
+                IntStream.iterate(12, n -> n - 1)
+                        .limit(10)
+                        .mapToObj(n -> "w" + n + "\t" + n)
+                        .toList(),
+                lines(top));
+    }
 
-@ParameterizedTest @ValueSource(classes = {Join.class, ReduceSideJoin.class}) void joinCombinesCustomersWithTheirOrders(Class<? extends Program> program, MiniCluster cluster) throws IOException {
+    @ParameterizedTest
+    @ValueSource(classes = {Join.class, ReduceSideJoin.class})
+    void joinCombinesCustomersWithTheirOrders(Class<? extends Program> program, MiniCluster cluster)
+            throws IOException {
         Path customers = file("customers", "1\tAnn\n2\tBob\n");
         Path orders = file("orders", "2\tpen\n1\tink\n2\tcup\n3\tlost\n");
         assertSucceeded(cluster.run(program, 1, customers.toString(), orders.toString(), out()));
         List<String> lines = lines(directory.resolve("out"));
         lines.sort(null);
         assertEquals(List.of("Ann\tink", "Bob\tcup", "Bob\tpen"), lines);
+    }
+
+    @Test
+    void salesAreRankedWithinTheirCountry(MiniCluster cluster) throws IOException {
+        Path orders = file("orders", "customer,amount\n1,2\n2,5\n3,1\n9,9\n");
+        Path customers = file("customers", "id,name,country\n1,Ann,NL\n2,Bob,NL\n3,Cem,TR\n");
+        cluster.run(TestJob.of(Sales.class, orders, customers, directory.resolve("sales"), out()));
+        assertEquals(
+                List.of("country,name,amount", "NL,Bob,5.0", "NL,Ann,2.0", "TR,Cem,1.0"),
+                lines(directory.resolve("out")));
     }
 
     @Test

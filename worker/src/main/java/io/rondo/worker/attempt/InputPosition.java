@@ -11,7 +11,8 @@ public final class InputPosition {
 
     private String uri;
     private long offset;
-    private Object key; private Object failedKey;
+    private Object key;
+    private Object failedKey;
     private long changes;
 
     void record(String inputUri, long byteOffset) {
@@ -26,9 +27,11 @@ public final class InputPosition {
     }
 
     /** Names a key in place of the position, from now on. The first call counts, since it comes from the failed step. */
-void failedAt(Object recordKey) { failedKey = failedKey == null ? recordKey : failedKey; }
+    void failedAt(Object recordKey) {
+        failedKey = failedKey == null ? recordKey : failedKey;
+    }
 
-/** How often the position has changed. */
+    /** How often the position has changed. */
     long changes() {
         return changes;
     }
@@ -40,7 +43,10 @@ void failedAt(Object recordKey) { failedKey = failedKey == null ? recordKey : fa
     }
 
     @Override
-    public String toString() { if (failedKey != null) { return "the join of key " + shortened(failedKey); }
+    public String toString() {
+        if (failedKey != null) {
+            return "the join of key " + shortened(failedKey);
+        }
         if (uri != null) {
             return "input " + uri + ", record at byte offset " + offset;
         }

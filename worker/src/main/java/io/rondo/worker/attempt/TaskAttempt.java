@@ -259,6 +259,8 @@ final class TaskAttempt implements TaskHost {
         return Files.createDirectories(scratch);
     }
 
-@Override
-public void failedAt(Object key) { attempt.position().failedAt(key); }
+    @Override
+    public void failedAt(Object key) {
+        attempt.position().failedAt(key);
+    }
 }

@@ -1,10 +1,11 @@
 package io.rondo.worker.sort;
 
-import java.util.ArrayList;
-import io.rondo.plan.codec.ImmutableTypes;
 import io.rondo.api.Emitter;
-import java.util.List;
 import io.rondo.plan.aggregate.Accumulator;
+import io.rondo.plan.codec.ImmutableTypes;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Holds records back before they go into a fold table that is larger than the cache. Their slots are first read in one short
  * loop, so the processor waits for all misses at the same time. The records keep their order.
@@ -19,6 +20,7 @@ final class FoldBatch<K, V> implements Emitter<K, V> {
     private final int[] hashes = new int[SIZE];
     /** The classes of the last record that could wait. */
     private Class<?> keyClass;
+
     private Class<?> valueClass;
     /** The sum of the slots that were read. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
@@ -30,10 +32,12 @@ final class FoldBatch<K, V> implements Emitter<K, V> {
         this.out = out;
     }
 
-    boolean isWorthwhile() { return table.isLarge(); }
+    boolean isWorthwhile() {
+        return table.isLarge();
+    }
 
     @Override
-public void emit(K key, V value) {
+    public void emit(K key, V value) {
         hashes[keys.size()] = table.hashOf(key);
         keys.add(key);
         values.add(value);
@@ -46,7 +50,8 @@ public void emit(K key, V value) {
         if (key.getClass() == keyClass && value.getClass() == valueClass) {
             return true;
         }
-        boolean immutable = ImmutableTypes.isImmutable(key) && (value instanceof Accumulator || ImmutableTypes.isImmutable(value));
+        boolean immutable =
+                ImmutableTypes.isImmutable(key) && (value instanceof Accumulator || ImmutableTypes.isImmutable(value));
         keyClass = immutable ? key.getClass() : null;
         valueClass = value.getClass();
         return immutable;

@@ -1,8 +1,8 @@
 package io.rondo.worker.sort;
 
-import io.rondo.plan.codec.Codecs;
 import io.rondo.api.Combiner;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.LongValueCodec;
 import io.rondo.plan.shuffle.KeyHash;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -66,18 +66,21 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     private static final int GROWTH = 4;
     /** Objects may take this many times the arena's size. */
     private static final int OBJECT_SHARE = 2;
+    /** Beyond so many bytes they get only half of its size, since their memory may be many times the estimate. */
+    private static final int SMALL_OBJECTS = 4 << 20;
 
     /**
- * Table and keys of this size fit into a core's own cache, which had 2 MiB where this was measured. 34 million words on two
- * threads took 109 ns a word with half as many slots, 102 with these and 107 with twice as many.
- */
-private static final int CACHED_SLOTS = 1 << 17;
-/** A table outgrows the cache only if it has folded fewer records than this for each key. */
-private static final int GOOD_FOLDING = 2;
+     * Table and keys of this size fit into a core's own cache, which had 2 MiB where this was measured. 34 million words on two
+     * threads took 109 ns a word with half as many slots, 102 with these and 107 with twice as many.
+     */
+    private static final int CACHED_SLOTS = 1 << 17;
+    /** A table outgrows the cache only if it has folded fewer records than this for each key. */
+    private static final int GOOD_FOLDING = 2;
 
-private static final String DOUBLES = Codecs.value(Double.class).name();
+    private static final String DOUBLES = Codecs.value(Double.class).name();
 
-private final ShuffleShape<K, V> shape; private final boolean doubles;
+    private final ShuffleShape<K, V> shape;
+    private final boolean doubles;
     private final Combiner<V> fold;
     private final Arena arena;
     private final int maxSlots;
@@ -93,19 +96,20 @@ private final ShuffleShape<K, V> shape; private final boolean doubles;
     private final FoldedObjects<V> objects;
     private final int maxObjectBytes;
     private int entries;
-/** The records that were added since the buffer was empty. */
-private long records;
+    /** The records that were added since the buffer was empty. */
+    private long records;
 
-private final ByteOutput hashed = new ByteOutput(64);
+    private final ByteOutput hashed = new ByteOutput(64);
 
     FoldBuffer(ShuffleShape<K, V> shape, int arenaBytes) {
         this.shape = shape;
         this.fold = shape.fold().orElseThrow();
         this.arena = new Arena(arenaBytes);
         this.maxSlots = Integer.highestOneBit(Math.max(FIRST_SLOTS, arenaBytes / ARENA_PER_SLOT));
-        this.doubles = shape.values().name().equals(DOUBLES); boolean primitive = doubles || shape.values() instanceof LongValueCodec;
+        this.doubles = shape.values().name().equals(DOUBLES);
+        boolean primitive = doubles || shape.values() instanceof LongValueCodec;
         this.objects = primitive ? null : new FoldedObjects<>(fold, shape.values());
-        this.maxObjectBytes = OBJECT_SHARE * arenaBytes;
+        this.maxObjectBytes = Math.max(arenaBytes / 2, Math.min(OBJECT_SHARE * arenaBytes, SMALL_OBJECTS));
         makeTable(FIRST_SLOTS);
     }
 
@@ -139,7 +143,8 @@ private final ByteOutput hashed = new ByteOutput(64);
             return false;
         }
         int start = arena.position;
-        boolean added = false; records++;
+        boolean added = false;
+        records++;
         try {
             arena.begin(entries == 0);
             shape.keys().write(key, arena);
@@ -161,7 +166,8 @@ private final ByteOutput hashed = new ByteOutput(64);
     private boolean addEncoded(int start, V value) {
         int length = arena.position - start;
         byte[] bytes = arena.bytes;
-        long first = word(bytes, start, length); long second = word(bytes, start + 8, length - 8);
+        long first = word(bytes, start, length);
+        long second = word(bytes, start + 8, length - 8);
         long hash = hash(first, second, bytes, start, length);
         long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << 32;
         int slot = SLOT * ((int) hash & mask);
@@ -178,7 +184,8 @@ private final ByteOutput hashed = new ByteOutput(64);
             if (mask + 1 == maxSlots || mask + 1 == CACHED_SLOTS && records > GOOD_FOLDING * (long) entries) {
                 return false;
             }
-            int grown = Math.min(maxSlots, GROWTH * (mask + 1)); makeTable(mask + 1 < CACHED_SLOTS ? Math.min(CACHED_SLOTS, grown) : grown);
+            int grown = Math.min(maxSlots, GROWTH * (mask + 1));
+            makeTable(mask + 1 < CACHED_SLOTS ? Math.min(CACHED_SLOTS, grown) : grown);
             return addEncoded(start, value);
         }
         int entry = entries;
@@ -197,19 +204,31 @@ private final ByteOutput hashed = new ByteOutput(64);
     }
 
     /** Up to eight bytes, padded with zeros. */
-private static long word(byte[] bytes, int start, int length) { return (long) LONGS.get(bytes, start) & MASKS[Math.max(0, Math.min(length, 8))]; }
+    private static long word(byte[] bytes, int start, int length) {
+        return (long) LONGS.get(bytes, start) & MASKS[Math.max(0, Math.min(length, 8))];
+    }
 
-/** Whether the table is larger than the cache. */
-boolean isLarge() { return mask >= CACHED_SLOTS; }
+    /** Whether the table is larger than the cache. */
+    boolean isLarge() {
+        return mask >= CACHED_SLOTS;
+    }
 
-/** The bits of a key's hash that choose its slot. */
-int hashOf(K key) { hashed.position = 0; shape.keys().write(key, hashed); hashed.ensure(INLINE); int length = hashed.position;
-return (int) hash(word(hashed.bytes, 0, length), word(hashed.bytes, 8, length - 8), hashed.bytes, 0, length); }
+    /** The bits of a key's hash that choose its slot. */
+    int hashOf(K key) {
+        hashed.position = 0;
+        shape.keys().write(key, hashed);
+        hashed.ensure(INLINE);
+        int length = hashed.position;
+        return (int) hash(word(hashed.bytes, 0, length), word(hashed.bytes, 8, length - 8), hashed.bytes, 0, length);
+    }
 
-/** Reads the slot of a hash into the cache. */
-long touch(int hash) { int slot = SLOT * (hash & mask); return table[slot] + table[slot + VALUE]; }
+    /** Reads the slot of a hash into the cache. */
+    long touch(int hash) {
+        int slot = SLOT * (hash & mask);
+        return table[slot] + table[slot + VALUE];
+    }
 
-private static long hash(long first, long second, byte[] bytes, int start, int length) {
+    private static long hash(long first, long second, byte[] bytes, int start, int length) {
         long hash = mix(mix(length * FACTOR ^ first) + second);
         return length <= INLINE ? hash : hash ^ KeyHash.hash(bytes, start + INLINE, length - INLINE);
     }
@@ -270,13 +289,16 @@ private static long hash(long first, long second, byte[] bytes, int start, int l
         List<MapOutput.Segment> segments = new ArrayList<>();
         SegmentWriter writer = new SegmentWriter(out);
         ByteOutput value = new ByteOutput(64);
-        long offset = 0; long[] numbers = new long[objects == null ? entries : 0];
+        long offset = 0;
+        long[] numbers = new long[objects == null ? entries : 0];
         for (int partition = 0; partition < shape.partitions(); partition++) {
             int from = buckets.start(partition);
             int to = buckets.start(partition + 1);
             sort.sort(buckets.pointers(), from, to);
             for (int i = from; i < to && objects == null; i++) { // a loop of its own, in which cache misses overlap
- numbers[i] = table[slots[buckets.pointers()[i]] + VALUE]; } writer.begin();
+                numbers[i] = table[slots[buckets.pointers()[i]] + VALUE];
+            }
+            writer.begin();
             for (int i = from; i < to; i++) {
                 int entry = buckets.pointers()[i];
                 value.position = 0;
@@ -290,9 +312,13 @@ private static long hash(long first, long second, byte[] bytes, int start, int l
     }
 
     @SuppressWarnings("unchecked")
-    private V fromBits(long bits) { return (V) (doubles ? (Object) Double.longBitsToDouble(bits) : (Object) bits); }
+    private V fromBits(long bits) {
+        return (V) (doubles ? (Object) Double.longBitsToDouble(bits) : (Object) bits);
+    }
 
-private long toBits(V value) { return doubles ? Double.doubleToRawLongBits((Double) value) : (Long) value; }
+    private long toBits(V value) {
+        return doubles ? Double.doubleToRawLongBits((Double) value) : (Long) value;
+    }
 
     /** The keys, by number of their entry. */
     private final class Keys implements PointerSort.Keys {
@@ -319,6 +345,7 @@ private long toBits(V value) { return doubles ? Double.doubleToRawLongBits((Doub
         if (objects != null) {
             objects.clear(entries);
         }
-        records = 0; entries = 0;
+        records = 0;
+        entries = 0;
     }
 }

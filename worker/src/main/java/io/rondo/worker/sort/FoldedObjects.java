@@ -31,8 +31,8 @@ final class FoldedObjects<V> {
     private int[] sizes = {};
     private int[] folds = {};
     private long held;
-/** The class of the last value that needed no copy. */
-private Class<?> uncopied;
+    /** The class of the last value that needed no copy. */
+    private Class<?> uncopied;
 
     FoldedObjects(Combiner<V> fold, Codec<V> codec) {
         this.fold = fold;
@@ -64,7 +64,7 @@ private Class<?> uncopied;
         V left = get(entry);
         V right = immutableCopy(value);
         V folded = fold.combine(left, right);
-        if (folded != left && folded != right ) {
+        if (folded != left && folded != right) {
             folded = immutableCopy(folded); // the combiner may return the same object each time, with other content
         }
         if (varies) {
@@ -80,9 +80,14 @@ private Class<?> uncopied;
     }
 
     private V immutableCopy(V value) {
-Objects.requireNonNull(value, "a value to be folded is null");
-if (value.getClass() == uncopied) { return value; }
-if (value instanceof Accumulator || ImmutableTypes.isImmutable(value)) { uncopied = value.getClass(); return value; }
+        Objects.requireNonNull(value, "a value to be folded is null");
+        if (value.getClass() == uncopied) {
+            return value;
+        }
+        if (value instanceof Accumulator || ImmutableTypes.isImmutable(value)) {
+            uncopied = value.getClass();
+            return value;
+        }
         scratch.position = 0;
         codec.write(value, scratch);
         // a fresh array, since the copy may be a view of it

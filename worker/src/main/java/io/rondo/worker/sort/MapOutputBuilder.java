@@ -27,9 +27,9 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
     private final Path file;
     private final RecordBuffer<K, V> buffer;
     /** Null without a fold. */
-private final FoldBatch<K, V> batch;
+    private final FoldBatch<K, V> batch;
 
-private final Spills spills;
+    private final Spills spills;
     private final int fanIn;
     private final SpillMerge<K, V> merge;
     private final AttemptTimer timer;
@@ -43,16 +43,23 @@ private final Spills spills;
         boolean folds = shape.fold().isPresent();
         int arena = folds ? settings.foldArena() : settings.sortArena();
         this.buffer = folds ? new FoldBuffer<>(shape, arena) : new SortBuffer<>(shape, arena);
-        this.batch = buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, this::add) : null; this.fanIn = settings.fanIn();
+        this.batch = buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, this::add) : null;
+        this.fanIn = settings.fanIn();
         settings.share().need(DataSettings.bufferMemory(arena));
         this.spills = new Spills(settings.scratch(), settings.share(), timer);
     }
 
     /** Throws UncheckedIOException if a spill cannot be written. */
     @Override
-    public void emit(K key, V value) { if (batch != null && batch.isWorthwhile()) { batch.emit(key, value); } else { add(key, value); } }
+    public void emit(K key, V value) {
+        if (batch != null && batch.isWorthwhile()) {
+            batch.emit(key, value);
+        } else {
+            add(key, value);
+        }
+    }
 
-private void add(K key, V value) {
+    private void add(K key, V value) {
         if (!buffer.add(key, value)) {
             spill();
             if (!buffer.add(key, value)) {
@@ -77,7 +84,10 @@ private void add(K key, V value) {
     }
 
     /** Merges the spills with the records in memory and writes the file. To be called once. */
-    public MapOutput finish() throws IOException { if (batch != null) { batch.flush(); }
+    public MapOutput finish() throws IOException {
+        if (batch != null) {
+            batch.flush();
+        }
         List<MapOutput.Segment> segments;
         try (OutputStream out = new BufferedOutputStream(new SpillOutputStream(file, timer), streamBuffer())) {
             segments = write(out);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -227,7 +228,12 @@ class ShuffleOracleTest {
         IntFunction<Touchy> any = i -> new Touchy("k" + random.nextInt(30), Integer.toString(random.nextInt(200)));
         try (Both<Touchy, Touchy> both =
                 new Both<>(touchy, touchy, folds ? least : Optional.empty(), partitions, MIN_MEMORY)) {
-            both.map(random.nextInt(20_000), any, any);
+            // An immutable value is folded without being written, so with a fold only keys fail here.
+            IntFunction<Touchy> values = i -> Stream.generate(() -> any.apply(i))
+                    .filter(value -> !folds || Both.isTaken(() -> touchy.encode(value)))
+                    .findFirst()
+                    .orElseThrow();
+            both.map(random.nextInt(20_000), any, values);
             both.compare();
         }
     }

@@ -96,7 +96,9 @@ public final class Codecs {
                 }
                 parts = ScalaTypes.parts(type, use == Use.KEY, parts);
             }
-            return use == Use.KEY ? RecordCodec.of(type, properties.get(), parts) : new RecordValueCodec<>(type, properties.get(), parts);
+            return use == Use.KEY
+                    ? RecordCodec.of(type, properties.get(), parts)
+                    : new RecordValueCodec<>(type, properties.get(), parts);
         }
         ScalaTypes.refuseUnsupported(type, use == Use.KEY);
         if (use == Use.KEY) {

@@ -1,12 +1,13 @@
 package io.rondo.plan.codec;
 
-import java.util.function.Predicate;
-import java.util.Arrays;
-import java.util.function.Function;
-import java.util.List;
-import java.util.ArrayList;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
 /**
  * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length before it.
  * Elements whose order has no meaning are sorted by their bytes, so that equal sets or maps have equal encodings.
@@ -24,7 +25,12 @@ final class CollectionCodec<T> implements Codec<T> {
      * @param toElements lists the elements; for a map, keys and values alternate
      * @param fromElements the reverse of {@code toElements}
      */
-    CollectionCodec(String name, List<Codec<Object>> elements, Predicate<T> sorted, Function<T, List<?>> toElements, Function<List<Object>, T> fromElements) {
+    CollectionCodec(
+            String name,
+            List<Codec<Object>> elements,
+            Predicate<T> sorted,
+            Function<T, List<?>> toElements,
+            Function<List<Object>, T> fromElements) {
         this.name = name;
         this.elements = elements.stream().map(Delimited::new).toList();
         this.sorted = sorted;
@@ -33,7 +39,7 @@ final class CollectionCodec<T> implements Codec<T> {
     }
 
     @Override
-public void write(T value, ByteOutput out) {
+    public void write(T value, ByteOutput out) {
         List<?> all = toElements.apply(value);
         out.writeLength(all.size());
         if (sorted.test(value)) {
@@ -64,7 +70,7 @@ public void write(T value, ByteOutput out) {
     }
 
     @Override
-public T read(ByteInput in) {
+    public T read(ByteInput in) {
         int count = in.readLength();
         List<Object> all = new ArrayList<>(Math.min(count, in.remaining()));
         while (all.size() < count) {
@@ -76,8 +82,12 @@ public T read(ByteInput in) {
     }
 
     @Override
-public boolean ordered() { return false; }
+    public boolean ordered() {
+        return false;
+    }
 
     @Override
-public String name() { return name; }
+    public String name() {
+        return name;
+    }
 }

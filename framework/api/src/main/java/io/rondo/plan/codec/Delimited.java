@@ -3,6 +3,7 @@ package io.rondo.plan.codec;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+
 /** Writes an encoding with its length + 1 before it, or 0 for null, so that other bytes can follow. For one thread. */
 public final class Delimited<T> {
     /** A larger buffer is not kept. */
@@ -13,7 +14,9 @@ public final class Delimited<T> {
     private final ByteInput part = new ByteInput();
     private ByteOutput scratch = new ByteOutput(32);
 
-    public Delimited(Codec<T> codec) { this(codec, "value"); }
+    public Delimited(Codec<T> codec) {
+        this(codec, "value");
+    }
 
     /** @param what names the values in the message about one that is too large */
     Delimited(Codec<T> codec, String what) {

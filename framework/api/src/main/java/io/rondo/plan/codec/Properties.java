@@ -29,11 +29,28 @@ record Properties(List<Property> all, MethodHandle constructor) {
 
     /** @param get reads the component: takes an Object and returns an Object */
     record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
-/** The component of a value. */
-Object of(Object value) { try { return (Object) get.invokeExact(value); } catch (RuntimeException | Error e) { throw e; } catch (Throwable e) { throw new IllegalStateException(e); } } }
+        /** The component of a value. */
+        Object of(Object value) {
+            try {
+                return (Object) get.invokeExact(value);
+            } catch (RuntimeException | Error e) {
+                throw e;
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
 
-/** Makes a value of its components. */
-Object build(Object[] components) { try { return (Object) constructor.invokeExact(components); } catch (RuntimeException | Error e) { throw e; } catch (Throwable e) { throw new IllegalStateException("a constructor failed", e); } }
+    /** Makes a value of its components. */
+    Object build(Object[] components) {
+        try {
+            return (Object) constructor.invokeExact(components);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("a constructor failed", e);
+        }
+    }
 
     /** Empty if the class is none of these, or if its components are not all of its state. */
     static Optional<Properties> of(Class<?> type) {

@@ -2,7 +2,6 @@ package io.rondo.plan.codec;
 
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
-import java.lang.invoke.MethodHandle;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,8 @@ final class RecordCodec<T> implements Codec<T> {
      * @param fixed the length of its encodings, or -1
      * @param mark the number of bytes before it that tell whether it is null: 0 or 1
      */
-    private record Part(String name, Properties.Property property, Codec<Object> codec, boolean descending, int fixed, int mark) {}
+    private record Part(
+            String name, Properties.Property property, Codec<Object> codec, boolean descending, int fixed, int mark) {}
 
     private RecordCodec(String name, List<Part> parts, Properties properties, int groupParts) {
         this.name = name;
@@ -104,8 +104,6 @@ final class RecordCodec<T> implements Codec<T> {
             }
         }
     }
-
-    
 
     private void writeFixed(Part part, Object component, ByteOutput out) {
         int flip = part.descending ? 0xFF : 0;

@@ -1,10 +1,11 @@
 package io.rondo.plan.codec;
 
-import java.util.function.Function;
-import java.util.List;
-import java.util.ArrayList;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
 /**
  * Encodes a record that is a value. It need not sort, so unlike {@link RecordCodec} it escapes nothing: a primitive component
  * is written as it is, and any other with its length before it.
@@ -31,7 +32,7 @@ final class RecordValueCodec<T> implements Codec<T> {
     }
 
     @Override
-public void write(T value, ByteOutput out) {
+    public void write(T value, ByteOutput out) {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             if (part.delimited == null) {
@@ -44,7 +45,7 @@ public void write(T value, ByteOutput out) {
 
     @SuppressWarnings("unchecked")
     @Override
-public T read(ByteInput in) {
+    public T read(ByteInput in) {
         Object[] values = new Object[parts.size()];
         for (int i = 0; i < values.length; i++) {
             Part part = parts.get(i);
@@ -55,11 +56,17 @@ public T read(ByteInput in) {
 
     /** A record without components has no bytes. */
     @Override
-public int fixedLength() { return parts.isEmpty() ? 0 : -1; }
+    public int fixedLength() {
+        return parts.isEmpty() ? 0 : -1;
+    }
 
     @Override
-public boolean ordered() { return false; }
+    public boolean ordered() {
+        return false;
+    }
 
     @Override
-public String name() { return name; }
+    public String name() {
+        return name;
+    }
 }

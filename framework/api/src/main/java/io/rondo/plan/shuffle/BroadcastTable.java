@@ -101,14 +101,21 @@ public final class BroadcastTable {
     }
 
     /** The first slot that has this hash or is free. */
-private int firstOfHash(int hash) { int slot = hash & slots.length - 1;
-while (slots[slot] != 0 && (int) (slots[slot] >>> Integer.SIZE) != hash) { slot = slot + 1 & slots.length - 1; }
-return slot; }
+    private int firstOfHash(int hash) {
+        int slot = hash & slots.length - 1;
+        while (slots[slot] != 0 && (int) (slots[slot] >>> Integer.SIZE) != hash) {
+            slot = slot + 1 & slots.length - 1;
+        }
+        return slot;
+    }
 
-/** Reads the cache lines of a short entry. */
-private int touch(int address) { byte[] page = pages[address >>> PAGE_BITS]; return address == 0 ? 0 : page[address & PAGE - 1] + page[address + 32 & PAGE - 1]; }
+    /** Reads the cache lines of a short entry. */
+    private int touch(int address) {
+        byte[] page = pages[address >>> PAGE_BITS];
+        return address == 0 ? 0 : page[address & PAGE - 1] + page[address + 32 & PAGE - 1];
+    }
 
-/** Points the input at an entry's value, and returns the length of the key before it. */
+    /** Points the input at an entry's value, and returns the length of the key before it. */
     private int open(int address, ByteInput entry) {
         entry.bytes = pages[address >>> PAGE_BITS];
         entry.position = (address & PAGE - 1) + Integer.BYTES;
@@ -136,8 +143,9 @@ private int touch(int address) { byte[] page = pages[address >>> PAGE_BITS]; ret
         private final ByteOutput encoded = new ByteOutput(64);
         private final ByteInput entry = new ByteInput();
         private int address;
-/** The sum of prefetched bytes. Without it, the compiler would not read them. */
-@SuppressWarnings("unused") private int touched;
+        /** The sum of prefetched bytes. Without it, the compiler would not read them. */
+        @SuppressWarnings("unused")
+        private int touched;
 
         private Reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
             this.keyCodec = keyCodec;
@@ -154,24 +162,42 @@ private int touch(int address) { byte[] page = pages[address >>> PAGE_BITS]; ret
         }
 
         /**
- * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table misses the
- * cache twice. The short loops here let the processor wait for many misses at the same time (group prefetching: Chen et
- * al., ICDE 2004).
- */
-public int[] findAll(Object[] wanted, int count) {
-int[] ends = new int[count + 1]; int[] hashes = new int[count]; int[] places = new int[count];
-encoded.position = 0;
-for (int i = 0; i < count; i++) { keyCodec.write(wanted[i], encoded); ends[i + 1] = encoded.position; hashes[i] = (int) KeyHash.hash(encoded.bytes, ends[i], ends[i + 1] - ends[i]); }
-for (int i = 0; i < count; i++) { places[i] = (int) slots[hashes[i] & slots.length - 1]; }
-for (int i = 0; i < count; i++) { places[i] = places[i] == 0 ? 0 : (int) slots[firstOfHash(hashes[i])]; }
-for (int i = 0; i < count; i++) { touched += touch(places[i]); }
-for (int i = 0; i < count; i++) { places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)]; }
-return places; }
+         * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table misses the
+         * cache twice. The short loops here let the processor wait for many misses at the same time (group prefetching: Chen et
+         * al., ICDE 2004).
+         */
+        public int[] findAll(Object[] wanted, int count) {
+            int[] ends = new int[count + 1];
+            int[] hashes = new int[count];
+            int[] places = new int[count];
+            encoded.position = 0;
+            for (int i = 0; i < count; i++) {
+                keyCodec.write(wanted[i], encoded);
+                ends[i + 1] = encoded.position;
+                hashes[i] = (int) KeyHash.hash(encoded.bytes, ends[i], ends[i + 1] - ends[i]);
+            }
+            for (int i = 0; i < count; i++) {
+                places[i] = (int) slots[hashes[i] & slots.length - 1];
+            }
+            for (int i = 0; i < count; i++) {
+                places[i] = places[i] == 0 ? 0 : (int) slots[firstOfHash(hashes[i])];
+            }
+            for (int i = 0; i < count; i++) {
+                touched += touch(places[i]);
+            }
+            for (int i = 0; i < count; i++) {
+                places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)];
+            }
+            return places;
+        }
 
-/** Like {@link #find}, for a key that {@link #findAll} has searched. */
-public boolean moveTo(int place) { address = place; return hasNext(); }
+        /** Like {@link #find}, for a key that {@link #findAll} has searched. */
+        public boolean moveTo(int place) {
+            address = place;
+            return hasNext();
+        }
 
-/** Whether the keys are of the type Void. */
+        /** Whether the keys are of the type Void. */
         public boolean takesNull() {
             return keyCodec.fixedLength() == 0;
         }

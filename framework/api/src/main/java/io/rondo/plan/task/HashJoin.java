@@ -1,13 +1,14 @@
 package io.rondo.plan.task;
 
+import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
-import io.rondo.plan.shuffle.BroadcastTable;
-import io.rondo.plan.graph.Action;
-import io.rondo.plan.codec.DataType;
 import io.rondo.api.Mapper;
 import io.rondo.plan.codec.Copies;
-import io.rondo.api.Emitter;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.shuffle.BroadcastTable;
 import java.util.function.UnaryOperator;
+
 /**
  * Joins each record of the left side with its partners in a table of the whole right side. Immutable records are joined in
  * batches, since the table finds many keys at once faster than one after the other.
@@ -35,7 +36,7 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
     }
 
     @Override
-public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+    public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
         if (key == null && !right.takesNull()) {
             throw new IllegalArgumentException("A record to be joined has null as its key. Its value: " + value);
         }
@@ -48,7 +49,7 @@ public void map(Object key, Object value, Emitter<Object, Object> out) throws Ex
 
     /** Joins the records that wait. */
     @Override
-public void cleanup(Emitter<Object, Object> out) throws Exception {
+    public void cleanup(Emitter<Object, Object> out) throws Exception {
         int[] places = right.findAll(keys, waiting);
         waiting = 0;
         for (int i = 0; i < places.length; i++) {

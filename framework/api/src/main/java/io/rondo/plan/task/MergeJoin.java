@@ -3,7 +3,6 @@ package io.rondo.plan.task;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
-import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
@@ -92,10 +91,16 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
     }
 
     /** Emits the result of a key that the task's input has passed. */
-private void emit(Object key, Object left, Object partner, Emitter<Object, Object> out) throws Exception {
-try { out.emit(key, function.apply(left, partner)); } catch (Exception | Error e) { host.failedAt(key); throw e; } }
+    private void emit(Object key, Object left, Object partner, Emitter<Object, Object> out) throws Exception {
+        try {
+            out.emit(key, function.apply(left, partner));
+        } catch (Exception | Error e) {
+            host.failedAt(key);
+            throw e;
+        }
+    }
 
-private void bufferRight() throws IOException {
+    private void bufferRight() throws IOException {
         for (ByteView value : right.values()) {
             host.context().progress();
             rightValues.addEncoded(value.bytes, value.offset, value.length);

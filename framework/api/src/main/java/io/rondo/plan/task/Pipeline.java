@@ -1,6 +1,5 @@
 package io.rondo.plan.task;
 
-import io.rondo.plan.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
@@ -8,6 +7,7 @@ import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.plan.codec.Pair;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.stage.JoinStrategy;
 import io.rondo.plan.stage.Operation;

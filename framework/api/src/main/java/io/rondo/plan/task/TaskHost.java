@@ -35,6 +35,6 @@ public interface TaskHost {
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
-/** Names the key at which a step has failed, for the message. The task's input may be some records further. */
-default void failedAt(Object key) {}
+    /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
+    default void failedAt(Object key) {}
 }

@@ -117,9 +117,12 @@ public enum SettingKey {
             "128m",
             SettingRule.SIZE,
             "The largest side of a join that is sent to every task, by its size in memory; 0 for none."),
-    FOLD_BUFFER("rondo.fold-buffer", "0", SettingRule.SIZE,
-"Keys that a task folds in memory, taking up to five times as much; 0 for 2m on a cluster, and by the heap without one."),
-REDUCERS(
+    FOLD_BUFFER(
+            "rondo.fold-buffer",
+            "0",
+            SettingRule.SIZE,
+            "Keys that a task folds in memory, taking up to five times as much; 0 for 2m on a cluster, and by the heap without one."),
+    REDUCERS(
             "rondo.reducers",
             "0",
             SettingRule.count(0),

@@ -22,7 +22,11 @@ import java.util.TreeMap;
  */
 public final class Settings {
     private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
-            SettingKey.BROADCAST_LIMIT, SettingKey.FOLD_BUFFER, SettingKey.OUTPUT_COMPRESSION, SettingKey.SPECULATION, SettingKey.TASK_TIMEOUT);
+            SettingKey.BROADCAST_LIMIT,
+            SettingKey.FOLD_BUFFER,
+            SettingKey.OUTPUT_COMPRESSION,
+            SettingKey.SPECULATION,
+            SettingKey.TASK_TIMEOUT);
 
     private final EnumMap<SettingKey, String> given;
 

@@ -94,20 +94,27 @@ public final class JobPlanner {
     }
 
     private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobPreparation.Request request) {
-        long limit = bytes(SettingKey.BROADCAST_LIMIT, request); long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
-if (foldBuffer == 0 && paths.local()) { foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots()); }
+        long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
+        long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
+        if (foldBuffer == 0 && paths.local()) {
+            foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
+        }
         KeySampler sampler = new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files()));
         try {
             return StageGraph.of(
-                    plan, sampler.withRanges(plan, SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer)));
+                    plan,
+                    sampler.withRanges(plan, SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer)));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }
     }
 
-    private static long bytes(SettingKey key, JobPreparation.Request request) { return Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue()))).bytes(key); }
+    private static long bytes(SettingKey key, JobPreparation.Request request) {
+        return Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue())))
+                .bytes(key);
+    }
 
-/** The splits of all inputs in the order of the map tasks. */
+    /** The splits of all inputs in the order of the map tasks. */
     static List<InputSplit> inOrder(StageGraph graph, List<List<InputSplit>> splits) {
         return graph.inputs().stream()
                 .flatMap(input -> splits.get(input).stream())

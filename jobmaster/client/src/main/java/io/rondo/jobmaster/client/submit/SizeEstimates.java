@@ -15,11 +15,11 @@ import java.util.List;
  */
 public final class SizeEstimates {
     /** Even small workers have five times this much for each task. */
-private static final long MIN_FOLD_BUFFER = 2 << 20;
+    private static final long MIN_FOLD_BUFFER = 2 << 20;
 
-private static final long MAX_FOLD_BUFFER = 256 << 20;
-/** Tasks in this process take one part in so many of their share of the heap for a fold's keys. */
-private static final int HEAP_DIVISOR = 30;
+    private static final long MAX_FOLD_BUFFER = 256 << 20;
+    /** Tasks in this process take one part in so many of their share of the heap for a fold's keys. */
+    private static final int HEAP_DIVISOR = 30;
 
     /** So many open segments take 16 MiB, which small workers have too. */
     private static final int MERGE_WIDTH = 64;
@@ -34,7 +34,8 @@ private static final int HEAP_DIVISOR = 30;
      *
      * @param splits of each input
      */
-    public static JobSizes of(JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit, long foldBuffer) {
+    public static JobSizes of(
+            JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit, long foldBuffer) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -54,13 +55,20 @@ private static final int HEAP_DIVISOR = 30;
                     above.stream().mapToLong(input -> inputBytes[input]).sum());
             steps.add(new JobSizes.StepSize((long) (bytes / divisor(step)), partitions, List.of()));
         }
-        return new JobSizes(splits.stream().map(List::size).toList(), steps, broadcastLimit, (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)), MERGE_WIDTH);
+        return new JobSizes(
+                splits.stream().map(List::size).toList(),
+                steps,
+                broadcastLimit,
+                (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)),
+                MERGE_WIDTH);
     }
 
     /** The fold buffer of tasks that run in this process. */
-static long localFoldBuffer(int slots) { return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR; }
+    static long localFoldBuffer(int slots) {
+        return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR;
+    }
 
-private static int divisor(Step step) {
+    private static int divisor(Step step) {
         if (step.action() instanceof Action.Gather gather
                 && gather.format().fold().isPresent()) {
             return FOLD_DIVISOR;
