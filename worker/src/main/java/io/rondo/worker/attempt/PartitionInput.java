@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
 import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.task.Pipeline;
@@ -106,8 +107,7 @@ final class PartitionInput implements TaskInput {
         records = recordsSoFar;
         attempt.checkCancelled();
         if (++steps % STRIDE == 0) {
-            attempt.reportProgress(
-                    ShuffleInputs.FETCHING + (1 - ShuffleInputs.FETCHING) * read.fraction(), task::counters);
+            attempt.reportProgress(Progress.FETCHING + (1 - Progress.FETCHING) * read.fraction(), task::counters);
         }
     }
 

@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.plan.stage.Shuffle;
@@ -21,8 +22,6 @@ import java.util.function.IntConsumer;
 
 /** Gets what an attempt needs of earlier stages: partitions, tables and choices. For one thread. */
 final class ShuffleInputs implements AutoCloseable {
-    /** The part of a reduce's progress that stands for fetching. */
-    static final double FETCHING = 0.4;
 
     private final RunningAttempt attempt;
     private final StageGraph graph;
@@ -64,8 +63,10 @@ final class ShuffleInputs implements AutoCloseable {
         return sources;
     }
 
+    /** The master takes an attempt for waiting only while its progress is not above that of fetching. */
     private void reportFetched(int tasks) {
-        attempt.reportProgress(FETCHING * Math.min(tasks, senders) / Math.max(1, senders), attempt::times);
+        attempt.reportProgress(
+                Progress.FETCHING * ((double) Math.min(tasks, senders) / Math.max(1, senders)), attempt::times);
     }
 
     /** Merges segments into groups, which stay open as long as the attempt. */
