@@ -39,6 +39,10 @@ final class CollectedValues {
                 while (reader.next()) {
                     values.add(copy(reader.value(), codec, buffer));
                 }
+            } catch (IOException | RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IOException(part.uri() + " cannot be read: " + e, e);
             }
         }
         return values;

@@ -117,10 +117,7 @@ final class StageRun {
         if (stage.kind() != Stage.Kind.MAP) {
             return List.of();
         }
-        return planned.splits().get(planned.graph().split(stage, task)).slices().stream()
-                .flatMap(slice -> slice.hosts().stream())
-                .distinct()
-                .toList();
+        return planned.splits().get(planned.graph().split(stage, task)).hosts();
     }
 
     private void compute(RDD<?> rdd) throws ExecutionException, InterruptedException {

@@ -280,6 +280,7 @@ public final class Worker implements AutoCloseable {
             awaitCleaning(attempt.id().job());
             JobSubmission submission = jobs.get(attempt.id().job(), this::describe);
             return assignment instanceof Assignment.RunOutput work
+                            && !submission.outputs().get(work.output()).isSink()
                     ? outputActions.run(work, submission)
                     : runner.run(assignment, submission, attempt);
         } catch (RondoException e) {

@@ -46,6 +46,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,7 +159,7 @@ class WorkerTest {
     }
 
     private void step(OutputAction action) throws InterruptedException {
-        Assignment work = new RunOutput(id(StageKind.OUTPUT.stage(), action.ordinal(), 0), 0, action);
+        Assignment work = new RunOutput(id(StageKind.OUTPUT.stage(), action.ordinal(), 0), 0, action, Optional.empty());
         master.start(work, work); // a repeated assignment runs once
         assertEquals(work.attempt(), master.awaitReport(Report.OutputDone.class).attempt());
     }

@@ -1,6 +1,6 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 
 /**
  * Records, each a key and a value, as a plan describes them; no data is read yet.
@@ -154,15 +154,17 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * @return this dataset
      */
     @Override
-    Dataset<K, V> write(Sink<? super K, ? super V> sink);
+    Dataset<K, V> write(Destination<? super K, ? super V> sink);
 
     /**
      * Writes each record to a directory within the output.
      *
-     * @param directory gives its name, such as {@code country=NL}
+     * @param directory gives its name, such as {@code country=NL} or {@code year=2024/month=1}. Null and the empty name
+     *     become {@code null}. What would hide a directory or leave the output is escaped as Hive does: {@code ..} becomes
+     *     {@code %2E.}. A task may write to 10,000 directories, and leaves one file in each.
      * @return this dataset
      */
-    Dataset<K, V> write(Sink<? super K, ? super V> sink, Function1<? super V, String> directory);
+    Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory);
 
     // Earlier names
 

@@ -1,6 +1,6 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 
 /**
  * Records with equal keys, brought together. First say how, then what becomes of each group. Each choice is made at most once;
@@ -95,5 +95,5 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
 
     /** Writes the records as they are, sorted by key within each part file; see {@link Dataset#write}. */
     @Override
-    Dataset<K, V> write(Sink<? super K, ? super V> sink);
+    Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -1,12 +1,11 @@
 package io.rondo.api;
 
-import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFormat;
-import io.rondo.api.io.Source;
+import io.rondo.api.io.Origin;
 import java.util.List;
 
 /**
- * Files in a format, as a source.
+ * Files in a format, for a plan to read.
  *
  * @param paths files, directories, which stand for all files below them, or patterns such as {@code logs/*.gz}; at
  *     least one. Names that begin with a dot or an underscore are skipped unless a path names them.
@@ -14,7 +13,7 @@ import java.util.List;
  * @param valueType the class of the values that the format reads
  */
 public record Input<K, V>(List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType)
-        implements Source<K, V, FileSlice> {
+        implements Origin<K, V> {
     public Input {
         paths = List.copyOf(paths);
     }
@@ -22,5 +21,10 @@ public record Input<K, V>(List<String> paths, InputFormat<K, V> format, Class<K>
     @Override
     public String name() {
         return String.join(", ", paths);
+    }
+
+    @Override
+    public boolean keysArePositions() {
+        return format.keysArePositions();
     }
 }

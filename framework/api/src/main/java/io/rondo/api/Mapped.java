@@ -1,6 +1,6 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 
 /**
  * The earlier name of {@link Dataset}, for programs that name the type of a step.
@@ -14,5 +14,5 @@ public interface Mapped<K, V> extends Reduced<K, V>, Shuffled<K, V> {
     Dataset<K, V> and(Dataset<K, V> other);
 
     @Override
-    Dataset<K, V> write(Sink<? super K, ? super V> sink);
+    Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

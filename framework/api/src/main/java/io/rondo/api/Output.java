@@ -1,15 +1,15 @@
 package io.rondo.api;
 
+import io.rondo.api.io.Destination;
 import io.rondo.api.io.OutputFormat;
-import io.rondo.api.io.Sink;
 import io.rondo.plan.compress.CompressedOutput;
 
 /**
- * A directory of part files in a format, as a sink. Each task that writes to it leaves one part file.
+ * A directory of part files in a format, for a plan to write to. Each task that writes to it leaves one part file.
  *
  * @param path the directory, which must not exist unless the job is submitted with {@code --overwrite}
  */
-public record Output<K, V>(String path, OutputFormat<K, V> format) implements Sink<K, V> {
+public record Output<K, V>(String path, OutputFormat<K, V> format) implements Destination<K, V> {
     @Override
     public String name() {
         return path;

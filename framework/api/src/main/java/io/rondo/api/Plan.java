@@ -1,7 +1,7 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
-import io.rondo.api.io.Source;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Origin;
 
 /**
  * Takes the description of a job. A {@link Program} gets one and begins its datasets with {@link #read}. What can be known to
@@ -28,7 +28,7 @@ public interface Plan {
      *
      * @throws IllegalPlan if the source names no path
      */
-    <K, V> Dataset<K, V> read(Source<K, V, ?> source);
+    <K, V> Dataset<K, V> read(Origin<K, V> source);
 
     /**
      * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It appears together with the
@@ -37,7 +37,7 @@ public interface Plan {
      * @param name lower case letters, digits and hyphens; must begin with a letter, but not with {@code main}
      * @throws IllegalPlan if the name is not allowed, or if another output has the same name or path
      */
-    Plan output(String name, Sink<?, ?> sink);
+    Plan output(String name, Destination<?, ?> sink);
 
     /** A counter for use in lambdas, on the task's thread; see {@link TaskContext#counter}. */
     Counter counter(String group, String name);

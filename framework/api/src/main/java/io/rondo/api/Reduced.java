@@ -1,6 +1,6 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 
 /**
  * The earlier name of a {@link Dataset} that a reducer leaves, for programs that name the type of a step.
@@ -9,5 +9,5 @@ import io.rondo.api.io.Sink;
  */
 @Deprecated
 public interface Reduced<K, V> {
-    Dataset<K, V> write(Sink<? super K, ? super V> sink);
+    Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -1,6 +1,6 @@
 package io.rondo.api;
 
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 
 /**
  * The earlier name of {@link Grouped}, for programs that name the type of a step.
@@ -25,5 +25,5 @@ public interface Shuffled<K, V> {
 
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
-    Dataset<K, V> write(Sink<? super K, ? super V> sink);
+    Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -2,14 +2,33 @@ package io.rondo.plan;
 
 import io.rondo.api.io.FileSlice;
 import java.util.List;
+import java.util.Optional;
 
-/** The input of one map task: slices of files of one of the plan's inputs. */
-public record InputSplit(int input, List<FileSlice> slices) {
+/**
+ * The input of one map task, from one of the plan's inputs: slices of its files, or a split of its source. An input without
+ * records has one with neither.
+ */
+public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSplit> ofSource) {
     public InputSplit {
         slices = List.copyOf(slices);
     }
 
+    /** Slices of files. */
+    public InputSplit(int input, List<FileSlice> slices) {
+        this(input, slices, Optional.empty());
+    }
+
+    /** In bytes; a source estimates them. */
     public long length() {
-        return slices.stream().mapToLong(FileSlice::length).sum();
+        return ofSource.isPresent()
+                ? ofSource.get().length()
+                : slices.stream().mapToLong(FileSlice::length).sum();
+    }
+
+    /** Where it is best read. The first slice speaks for all. */
+    public List<String> hosts() {
+        return slices.isEmpty()
+                ? ofSource.map(EncodedSplit::hosts).orElse(List.of())
+                : slices.get(0).hosts();
     }
 }

@@ -8,11 +8,11 @@ import io.rondo.api.Input;
 import io.rondo.api.Lookup;
 import io.rondo.api.Output;
 import io.rondo.api.Plan;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.plan.codec.DataType;
-import io.rondo.plan.format.RangeRecords;
-import io.rondo.plan.format.RangeSource;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
@@ -59,7 +59,7 @@ final class PlanRecorder implements Plan {
     }
 
     @Override
-    public <K, V> Dataset<K, V> read(Source<K, V, ?> source) {
+    public <K, V> Dataset<K, V> read(Origin<K, V> source) {
         inputs.add(input(source instanceof TypedFiles typed ? typed.files() : source));
         RecordTypes types = typesOf(source);
         Step read = add(
@@ -70,36 +70,35 @@ final class PlanRecorder implements Plan {
         return new RecordedDataset<>(new Flow(this, read, Flow.Keys.SCATTERED));
     }
 
-    private static RecordTypes typesOf(Source<?, ?, ?> source) {
+    private static RecordTypes typesOf(Origin<?, ?> source) {
         if (source instanceof TypedFiles typed) {
             return typed.types();
         }
-        boolean positions =
-                source instanceof Input<?, ?> files && files.format().keysArePositions();
-        return new RecordTypes(DataType.of(source.keyType()), DataType.of(source.valueType()), positions);
+        return new RecordTypes(
+                DataType.of(source.keyType()), DataType.of(source.valueType()), source.keysArePositions());
     }
 
-    private static InputPlan<?, ?> input(Source<?, ?, ?> source) {
-        if (source instanceof RangeSource range) {
-            return new InputPlan<>(List.of(), new RangeRecords(), Optional.of(range));
+    private static InputPlan<?, ?> input(Origin<?, ?> source) {
+        if (source instanceof Source) {
+            return new InputPlan<>(source);
         }
         if (!(source instanceof Input<?, ?> files)) {
-            throw new IllegalPlan(source.name() + " is a source of a kind that Rondo cannot read. Use Text, KeyValue,"
-                    + " Records or Range, or an Input with a format of your own.");
+            throw new IllegalPlan(
+                    source.name() + " cannot be read. Implement Source, or make an Input with a format of your own.");
         }
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");
         }
-        return new InputPlan<>(files.paths(), files.format(), Optional.empty());
+        return new InputPlan<>(files);
     }
 
     @Override
-    public Plan output(String outputName, Sink<?, ?> sink) {
+    public Plan output(String outputName, Destination<?, ?> sink) {
         if (!outputName.matches("[a-z][a-z0-9-]{0,40}") || outputName.startsWith("main")) {
             throw new IllegalPlan("An output cannot be named " + outputName
                     + ": use lower case letters, digits and hyphens, and not a name that begins with main.");
         }
-        addOutput(outputName, false, sink, Object.class, Optional.empty());
+        addOutput(outputName, false, sink, StepTypes.unknown("A named output takes any records."), Optional.empty());
         return this;
     }
 
@@ -135,36 +134,38 @@ final class PlanRecorder implements Plan {
     }
 
     /** Adds a main output, which takes the records of a step. */
-    void write(Flow flow, Sink<?, ?> sink, Optional<Function1<Object, String>> directory) {
-        Class<?> values = StepTypes.known(flow.types().values())
-                .orElse(DataType.of(Object.class))
-                .type();
+    void write(Flow flow, Destination<?, ?> sink, Optional<Function1<Object, String>> directory) {
+
         writes++;
-        addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, values, directory);
+        addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
         flow.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
     }
 
     private void addOutput(
             String outputName,
             boolean main,
-            Sink<?, ?> sink,
-            Class<?> values,
+            Destination<?, ?> sink,
+            StepTypes types,
             Optional<Function1<Object, String>> directory) {
-        if (!(sink instanceof Output<?, ?> added)) {
-            throw new IllegalPlan(
-                    sink.name() + " is a sink of a kind that Rondo cannot write to. Use Text or Records, or an"
-                            + " Output with a format of your own.");
+        if (!(sink instanceof Output || sink instanceof Sink)) {
+            throw new IllegalPlan(sink.name()
+                    + " cannot be written to. Implement Sink, or make an Output with a format of your own.");
         }
         for (OutputPlan<?, ?> present : outputs) {
             if (present.name().equals(outputName)) {
                 throw new IllegalPlan("Two outputs are named " + outputName + ". Give each a name of its own.");
             }
-            if (present.path().equals(added.path())) {
-                throw new IllegalPlan("Two outputs go to " + added.path() + ". Give each a path of its own.");
+            if (present.destination().name().equals(sink.name())) {
+                throw new IllegalPlan("Two outputs go to " + sink.name()
+                        + (sink instanceof Sink
+                                ? ". Write the union of their records once."
+                                : ". Give each a path of its own."));
             }
         }
-        outputs.add(
-                new OutputPlan<>(outputName, main, added.path(), added.format().forValues(values), directory));
+        Destination<?, ?> typed = sink instanceof Output<?, ?> files
+                ? new Output<>(files.path(), files.format().forValues(types.valueClass()))
+                : sink;
+        outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
     }
 
     /** @param otherwise the job's name if the program sets none */

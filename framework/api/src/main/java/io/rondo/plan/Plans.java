@@ -6,7 +6,6 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.graph.JobPlan;
-import io.rondo.plan.graph.OutputPlan;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,7 +44,10 @@ public final class Plans {
             throw new IllegalPlan("The program " + plan.name() + " does not use its argument " + unread.get(0)
                     + (unread.size() > 1 ? " and " + (unread.size() - 1) + " more" : "") + ", and would write to "
                     + String.join(
-                            ", ", plan.outputs().stream().map(OutputPlan::path).toList())
+                            ", ",
+                            plan.outputs().stream()
+                                    .map(output -> output.destination().name())
+                                    .toList())
                     + ". Put wildcards in quotes, and commas between several inputs. If tasks need the argument,"
                     + " read it in define.");
         }
@@ -91,7 +93,7 @@ public final class Plans {
     /** A program that takes its last argument as the output would write to a directory called --overwrite. */
     private static void requireNoOptionAsPath(JobPlan plan, RecordedArguments words) {
         Stream<String> inputs = plan.inputs().stream().flatMap(input -> input.paths().stream());
-        Stream<String> outputs = plan.outputs().stream().map(OutputPlan::path);
+        Stream<String> outputs = plan.outputPaths().stream();
         Stream.concat(inputs, outputs).filter(words::isOption).findFirst().ifPresent(path -> {
             throw new IllegalPlan("The program uses its argument " + path + " as a path. Options of bin/submit stand"
                     + " before the program: bin/submit " + path + " …; a file of this name is written ./" + path + ".");

@@ -8,9 +8,10 @@ import io.rondo.api.Grouped;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
+import io.rondo.api.Output;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.graph.Action;
@@ -279,13 +280,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     }
 
     @Override
-    public Dataset<K, V> write(Sink<? super K, ? super V> sink) {
+    public Dataset<K, V> write(Destination<? super K, ? super V> sink) {
         flow.plan().write(use("write", sink), sink, Optional.empty());
         return this;
     }
 
     @Override
-    public Dataset<K, V> write(Sink<? super K, ? super V> sink, Function1<? super V, String> directory) {
+    public Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory) {
         Refusals.requireArgument(directory, "write");
         flow.plan().write(use("write", sink), sink, Optional.of((Function1<Object, String>) directory));
         return this;

@@ -11,7 +11,7 @@ import io.rondo.api.Grouped;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
-import io.rondo.api.io.Sink;
+import io.rondo.api.io.Destination;
 import io.rondo.plan.aggregate.Aggregation;
 import io.rondo.plan.aggregate.Statistics;
 import io.rondo.plan.aggregate.Top;
@@ -223,7 +223,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     }
 
     @Override
-    public Dataset<K, V> write(Sink<? super K, ? super V> sink) {
+    public Dataset<K, V> write(Destination<? super K, ? super V> sink) {
         return records().write(sink);
     }
 }

@@ -15,9 +15,8 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Reducer;
 import io.rondo.api.Text;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.Sink;
-import io.rondo.api.io.Source;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Origin;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.ShuffleFormat;
@@ -187,8 +186,8 @@ class PlansTest {
                 refusal(plan -> plan.output("aside", Text.table("a")).output("aside", Text.table("b"))));
     }
 
-    /** A source and sink without files. */
-    private record Elsewhere(String name) implements Source<Long, String, FileSlice>, Sink<Object, Object> {
+    /** Neither files nor a source or sink. */
+    private record Elsewhere(String name) implements Origin<Long, String>, Destination<Object, Object> {
         @Override
         public Class<Long> keyType() {
             return Long.class;
@@ -203,12 +202,10 @@ class PlansTest {
     @Test
     void sourcesAndSinksOfOtherKindsAreRefused() {
         assertEquals(
-                "a queue is a source of a kind that Rondo cannot read. Use Text, KeyValue, Records or Range, or an Input with a"
-                        + " format of your own.",
+                "a queue cannot be read. Implement Source, or make an Input with a format of your own.",
                 refusal(plan -> plan.read(new Elsewhere("a queue")).write(Text.table("out"))));
         assertEquals(
-                "a queue is a sink of a kind that Rondo cannot write to. Use Text or Records, or an Output with a format of your"
-                        + " own.",
+                "a queue cannot be written to. Implement Sink, or make an Output with a format of your own.",
                 refusal(plan -> mapped(plan).write(new Elsewhere("a queue"))));
     }
 

@@ -16,7 +16,6 @@ import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.TextLines;
 import io.rondo.plan.format.TextTable;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,8 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CompressedLinesTest {
     @Property(tries = 300)
-    void eachLineIsReadOnceForAnyBlocksAndSlices(@ForAll CompressedPieces packed, @ForAll long seed)
-            throws IOException {
+    void eachLineIsReadOnceForAnyBlocksAndSlices(@ForAll CompressedPieces packed, @ForAll long seed) throws Exception {
         Random random = new Random(seed);
         byte[][] pieces = pieces(random);
         byte[] file = packed.pack(pieces);
@@ -79,7 +77,7 @@ class CompressedLinesTest {
 
     private record Line(long key, String text) {}
 
-    private static List<Line> read(CompressedPieces packed, byte[] file, int start, int length) throws IOException {
+    private static List<Line> read(CompressedPieces packed, byte[] file, int start, int length) throws Exception {
         FileSlice slice = new FileSlice("memory:/in" + packed.suffix, "", start, length, file.length, List.of());
         List<Line> lines = new ArrayList<>();
         try (RecordReader<Long, String> reader = new TextLines().open(new MemoryFile(file, 100_000), slice)) {
@@ -92,7 +90,7 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFileIsKnownByItsFirstBytesAndByAnyCaseOfItsSuffix(CompressedPieces packed) throws IOException {
+    void aFileIsKnownByItsFirstBytesAndByAnyCaseOfItsSuffix(CompressedPieces packed) throws Exception {
         byte[] text = text(2_000);
         byte[] file = packed.pack(text);
         assertEquals(lines(text), readWhole("in" + packed.suffix.toUpperCase(Locale.ROOT), file));
@@ -101,7 +99,7 @@ class CompressedLinesTest {
         assertEquals(lines(text), readWhole("notes.tar.txt", file));
     }
 
-    private static List<String> readWhole(String name, byte[] file) throws IOException {
+    private static List<String> readWhole(String name, byte[] file) throws Exception {
         FileSlice slice = new FileSlice("memory:/" + name, "", 0, file.length, file.length, List.of());
         List<String> lines = new ArrayList<>();
         try (RecordReader<Long, String> reader = new TextLines().open(new MemoryFile(file, 100), slice)) {
@@ -157,14 +155,14 @@ class CompressedLinesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "a", "PK", "BZh", "BZh91AY&S", "SEQ of events", "PAR1S", "Obj", "ORC army", "Rar!", "gz\n"})
-    void textThatAlmostBeginsLikeABinaryFileIsText(String text) throws IOException {
+    void textThatAlmostBeginsLikeABinaryFileIsText(String text) throws Exception {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         assertEquals(lines(bytes), readWhole("data", bytes));
         assertEquals(lines(bytes), readWhole("to.do/gz", bytes));
     }
 
     @Test
-    void wordsAtThePlaceOfATarArchivesMarkAreText() throws IOException {
+    void wordsAtThePlaceOfATarArchivesMarkAreText() throws Exception {
         byte[] bytes = ("x".repeat(256) + "mustard and custard").getBytes(StandardCharsets.US_ASCII);
         assertEquals(lines(bytes), readWhole("recipes", bytes));
         assertEquals(lines(bytes), readWhole("www.globo.com.br", bytes));
@@ -181,7 +179,7 @@ class CompressedLinesTest {
 
     /** Blocks of 100,000 bytes, which start at any bit. */
     @Test
-    void manyBlocksOfOneBzip2StreamAreReadInSlices() throws IOException {
+    void manyBlocksOfOneBzip2StreamAreReadInSlices() throws Exception {
         byte[] text = text(30_000);
         byte[] file = CompressedPieces.BZIP2.pack(text);
         List<String> read = new ArrayList<>();
@@ -196,7 +194,7 @@ class CompressedLinesTest {
     /** Without Snappy: its files may end after each of their chunks, which a reader cannot tell from a cut. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SNAPPY")
-    void aFileOfTwoPiecesIsRefusedWhereverItIsCut(CompressedPieces packed) throws IOException {
+    void aFileOfTwoPiecesIsRefusedWhereverItIsCut(CompressedPieces packed) throws Exception {
         byte[] text = text(40);
         byte[] file = packed.pack(Arrays.copyOf(text, 300), Arrays.copyOfRange(text, 300, text.length));
         int boundary = packed.pack(Arrays.copyOf(text, 300)).length; // the first piece is a valid file
@@ -218,7 +216,7 @@ class CompressedLinesTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"DEFLATE", "SNAPPY"})
-    void aFlippedBitNeverGivesOtherLines(CompressedPieces packed) throws IOException {
+    void aFlippedBitNeverGivesOtherLines(CompressedPieces packed) throws Exception {
         byte[] text = text(40);
         byte[] file = packed.pack(Arrays.copyOf(text, 300), Arrays.copyOfRange(text, 300, text.length));
         for (int bit = 0; bit < 8 * file.length; bit++) {
@@ -236,7 +234,7 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "bzip2", "zstd"})
-    void outputsAreReadableAndReproducible(String name) throws IOException {
+    void outputsAreReadableAndReproducible(String name) throws Exception {
         for (int records : new int[] {0, 1, 1_000_000}) {
             byte[] first = written(name, records);
             assertArrayEquals(first, written(name, records));
@@ -257,7 +255,7 @@ class CompressedLinesTest {
         }
     }
 
-    private static byte[] written(String name, int records) throws IOException {
+    private static byte[] written(String name, int records) throws Exception {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         OutputFile memory = new OutputFile() {
             @Override
@@ -289,13 +287,13 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFileWithoutBytesHasNoLines(CompressedPieces packed) throws IOException {
+    void aFileWithoutBytesHasNoLines(CompressedPieces packed) throws Exception {
         assertEquals(List.of(), readWhole("e" + packed.suffix, new byte[0]));
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatIsCompressedMustBeLinesToo(CompressedPieces packed) throws IOException {
+    void whatIsCompressedMustBeLinesToo(CompressedPieces packed) throws Exception {
         byte[] tar = ("\0".repeat(257) + "ustar\0" + "\0".repeat(249)).getBytes(StandardCharsets.US_ASCII);
         assertRefused("backup" + packed.suffix, packed.pack(tar), "a tar archive");
         assertRefused("in.gz", CompressedPieces.GZIP.pack(packed.pack(text(3))), "compressed twice");
@@ -314,7 +312,7 @@ class CompressedLinesTest {
                 "502a4d18040000001300000028b52ffd04583100006120620a610a15c581d8",
                 "02214c1807000000606120620a610a"
             })
-    void rarerBeginningsAreKnown(String hex) throws IOException {
+    void rarerBeginningsAreKnown(String hex) throws Exception {
         byte[] twice = HexFormat.of().parseHex(hex + hex);
         assertEquals(List.of("a b", "a", "a b", "a"), readWhole("data", twice));
         assertRefused("data", Arrays.copyOf(twice, twice.length - 1), "cut short");
@@ -326,7 +324,7 @@ class CompressedLinesTest {
     }
 
     @Test
-    void textThatBeginsLikeZlibIsText() throws IOException {
+    void textThatBeginsLikeZlibIsText() throws Exception {
         assertEquals(
                 100,
                 readWhole("data", "x^2 + y^2\n".repeat(100).getBytes(StandardCharsets.US_ASCII))

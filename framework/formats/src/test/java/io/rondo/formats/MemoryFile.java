@@ -1,5 +1,6 @@
 package io.rondo.formats;
 
+import io.rondo.api.io.RecordReader;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,7 +68,7 @@ public final class MemoryFile implements InputFile {
         long position = -1;
         for (int start = 0; start < Math.max(1, bytes.length); start += sliceBytes) {
             try (var reader = format.open(this, slice(start, sliceBytes))) {
-                while (reader.next()) {
+                while (next(reader)) {
                     rows.add(reader.value());
                     if (format.keysArePositions()) {
                         assertTrue((Long) reader.key() > position);
@@ -109,4 +110,14 @@ public final class MemoryFile implements InputFile {
 
     @Override
     public void close() {}
+
+    private static boolean next(RecordReader<?, ?> reader) throws IOException {
+        try {
+            return reader.next();
+        } catch (IOException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new AssertionError("a file's reader throws no other", e);
+        }
+    }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.formats.avro.StoredRecords;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.compress.UnreadableInput;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
@@ -27,7 +26,7 @@ class StoredRecordsTest {
     private static final DataType LONG = DataType.of(Long.class);
 
     @Test
-    void valuesThatNoSchemaHoldsComeBack() throws IOException {
+    void valuesThatNoSchemaHoldsComeBack() throws Exception {
         assertKeeps(
                 DataType.of(Shape.class),
                 Arrays.asList(
@@ -40,17 +39,17 @@ class StoredRecordsTest {
     }
 
     @Test
-    void slicesReadEachRecordOnce() throws IOException {
+    void slicesReadEachRecordOnce() throws Exception {
         assertKeeps(LONG, LongStream.range(-100_000, 100_000).boxed().toList());
     }
 
     @Test
-    void otherTypesAreRefused() throws IOException {
+    void otherTypesAreRefused() throws Exception {
         var file = MemoryFile.of(StoredRecords.output(TEXT, LONG), "key", List.of(1L));
         assertThrows(UnreadableInput.class, () -> file.rows(StoredRecords.input(TEXT, TEXT), 1000));
     }
 
-    private static void assertKeeps(DataType type, List<?> values) throws IOException {
+    private static void assertKeeps(DataType type, List<?> values) throws Exception {
         var file = MemoryFile.of(StoredRecords.output(type, type), values.get(0), values);
         assertEquals(values, file.rows(StoredRecords.input(type, type), 100_000));
         try (var reader = StoredRecords.input(type, type).open(file, file.slice(0, 1000))) {

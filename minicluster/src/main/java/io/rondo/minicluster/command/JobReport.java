@@ -42,7 +42,7 @@ final class JobReport {
                 }
             });
             outputs.forEach(output ->
-                    text.append("\n  ").append(output.name()).append(": ").append(readable(output.uri())));
+                    text.append("\n  ").append(output.name()).append(": ").append(readable(output.place())));
             return text.toString();
         }
         return FailureText.of(status);
@@ -128,7 +128,7 @@ final class JobReport {
         text.append(' ').append(String.join(" ", details.submission().code().arguments()));
         details.submission()
                 .outputs()
-                .forEach(output -> text.append("\noutput:    ").append(output.uri()));
+                .forEach(output -> text.append("\noutput:    ").append(output.place()));
         if (status.failure() != null) {
             text.append("\nfailure:   ").append(ending(status, List.of()));
         }

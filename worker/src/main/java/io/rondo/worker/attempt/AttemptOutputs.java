@@ -2,8 +2,6 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.io.OutputFile;
-import io.rondo.api.io.OutputFormat;
-import io.rondo.api.io.RecordWriter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.client.FileStore;
@@ -13,133 +11,119 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.plan.compress.CompressedOutput;
-import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.io.OutputHost;
+import io.rondo.plan.io.TaskOutputs;
+import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.worker.commit.ForeignOutput;
-import io.rondo.worker.resources.AttemptTimer;
 import io.rondo.worker.resources.AttemptTimer.Work;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The private files of an attempt: one for each main output, opened at the start, and one for each named output, opened
- * when it is first used. {@link #prepare} makes them durable and gives a manifest; files without a manifest are never
- * published.
+ * What an attempt writes: private files in the store or beside a foreign output, and records for sinks. {@link #prepare} makes
+ * them durable and gives a manifest; nothing is published without a manifest.
  */
-final class AttemptOutputs implements AutoCloseable {
+final class AttemptOutputs implements OutputHost, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AttemptOutputs.class);
 
+    private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobSubmission submission;
-    private final List<OutputPlan<?, ?>> plans;
     private final FileStore store;
     private final Storages storages;
-    private final AttemptTimer timer;
-    private final Map<Integer, OpenOutput> open = new LinkedHashMap<>();
-    /** Open files and writers, the last first. A writer may hold memory outside the heap, so all are closed. */
-    private final Deque<Closeable> parts = new ArrayDeque<>();
+    private final Path scratch;
+    private final TaskOutputs writers;
+    /** One for each closed file. */
+    private final List<OutputFiles> files = new ArrayList<>();
 
-    /** Gives the name of the file in each output, without a suffix. */
-    private final IntFunction<String> partNames;
-
+    private int created;
+    private boolean writing;
     private boolean ended;
 
     AttemptOutputs(
-            AttemptId id,
-            IntFunction<String> partNames,
+            RunningAttempt attempt,
+            StageGraph graph,
             JobSubmission submission,
-            List<OutputPlan<?, ?>> plans,
             FileStore store,
             Storages storages,
-            AttemptTimer timer) {
-        this.timer = timer;
-        this.id = id;
-        this.partNames = partNames;
+            Path scratch) {
+        this.attempt = attempt;
+        this.id = attempt.id();
         this.submission = submission;
-        this.plans = plans;
         this.store = store;
         this.storages = storages;
+        this.scratch = scratch;
+        this.writers = new TaskOutputs(graph, new StageNumbers(graph).stage(id.stage()), id.task(), this);
     }
-
-    /** One open file and its writer. */
-    private record OpenOutput(RecordWriter<Object, Object> writer, PrivateOutputFile file) {}
 
     /** A private file whose length and checksum are known once it is closed. */
     private interface PrivateOutputFile extends OutputFile {
         OutputFiles result(int output);
     }
 
-    /** Opens the file in a main output, so that an attempt without records leaves an empty one. */
+    /** Opens a main output. */
     Emitter<Object, Object> main(int index) throws IOException {
-        RecordWriter<Object, Object> writer = output(index).writer();
-        if (open.size() == 1) {
+        Emitter<Object, Object> emitter = writers.open(index);
+        if (!writing) {
+            writing = true;
             FaultPoint.ATTEMPT_WRITING.reached();
         }
-        return (key, value) -> {
-            try {
-                writer.write(key, value);
-            } catch (IOException e) {
-                throw new UncheckedIOException("the output cannot be written: " + e.getMessage(), e);
-            }
-        };
+        return emitter;
     }
 
-    @SuppressWarnings("unchecked")
     <K, V> Emitter<K, V> named(String name) {
-        for (int i = 0; i < plans.size(); i++) {
-            if (plans.get(i).name().equals(name) && !plans.get(i).main()) {
-                int output = i;
-                return (key, value) -> {
-                    try {
-                        output(output).writer().write(key, value);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(
-                                "the output " + name + " cannot be written: " + e.getMessage(), e);
-                    }
-                };
-            }
-        }
-        throw OutputPlan.unknown(name);
+        return writers.named(name);
     }
 
-    @SuppressWarnings("unchecked")
-    private OpenOutput output(int index) throws IOException {
-        OpenOutput present = open.get(index);
-        if (present != null) {
-            return present;
-        }
-        OutputTarget target = submission.outputs().get(index);
-        OutputFormat<Object, Object> format = CompressedOutput.bySetting(
-                ((OutputPlan<Object, Object>) plans.get(index)).format(),
-                submission.settings().getOrDefault(SettingKey.OUTPUT_COMPRESSION.key(), "none"));
-        String name = partNames.apply(index) + format.suffix();
-        PrivateOutputFile file = target.inStore() ? inStore(name) : foreign(target, name);
-        parts.push(file);
-        RecordWriter<Object, Object> writer = format.open(new TimedOutputFile(untilEnded(file), timer));
-        parts.push(writer);
-        OpenOutput output = new OpenOutput(writer, file);
-        open.put(index, output);
-        return output;
+    @Override
+    public String job() {
+        return submission.uniqueName(id.job());
     }
 
-    /** Discards the bytes that a writer still writes when it is closed after a failure. */
-    private OutputFile untilEnded(OutputFile file) {
+    @Override
+    public int attempt() {
+        return id.attempt() + 1;
+    }
+
+    @Override
+    public String compression() {
+        return submission.settings().getOrDefault(SettingKey.OUTPUT_COMPRESSION.key(), "none");
+    }
+
+    @Override
+    public Path scratch() throws IOException {
+        return Files.createDirectories(scratch);
+    }
+
+    @Override
+    public void progress() {
+        attempt.checkCancelled();
+    }
+
+    @Override
+    public OutputFile create(int output, String path) throws IOException {
+        OutputTarget target = submission.outputs().get(output);
+        return new TimedOutputFile(
+                listed(output, target.inStore() ? inStore(path) : foreign(target, path)), attempt.timer());
+    }
+
+    /** Lists the file when it is closed. Discards the bytes that a writer still writes when it is closed after a failure. */
+    private OutputFile listed(int output, PrivateOutputFile file) {
         return new OutputFile() {
+            private boolean closed;
+
             @Override
             public void write(byte[] source, int offset, int length) throws IOException {
                 if (!ended) {
@@ -150,6 +134,10 @@ final class AttemptOutputs implements AutoCloseable {
             @Override
             public void close() throws IOException {
                 file.close();
+                if (!closed && !ended) {
+                    files.add(file.result(output));
+                }
+                closed = true;
             }
         };
     }
@@ -182,7 +170,7 @@ final class AttemptOutputs implements AutoCloseable {
     private PrivateOutputFile foreign(OutputTarget target, String name) throws IOException {
         OutputStorage storage = storages.output(target.uri());
         ForeignOutput.Owner owner = new ForeignOutput.Owner(submission.submission(), id.job());
-        String uri = new ForeignOutput(storage, target, owner).privateFile(id, name);
+        String uri = new ForeignOutput(storage, target, owner).privateFile(id, String.valueOf(created++));
         storage.deleteTree(uri); // may be left over from a crash of this attempt
         OutputFile file = storage.create(uri);
         CRC32C crc = new CRC32C();
@@ -211,30 +199,21 @@ final class AttemptOutputs implements AutoCloseable {
 
     /** Makes all files durable and lists them. */
     TaskManifest prepare(Map<String, Long> counters) throws IOException {
-        timer.switchTo(Work.WRITING);
-        List<OutputFiles> files = new ArrayList<>();
-        for (Map.Entry<Integer, OpenOutput> entry : open.entrySet()) {
-            entry.getValue().writer().close();
-            files.add(entry.getValue().file().result(entry.getKey()));
-        }
+        attempt.timer().switchTo(Work.WRITING);
+        Map<Integer, String> receipts = writers.prepare();
         ended = true;
         FaultPoint.ATTEMPT_SEALED.reached();
-        return new TaskManifest(id, files, counters);
+        return new TaskManifest(id, files, counters, receipts);
     }
 
     /** Closes all files if they were not prepared; failures to close are only logged. */
     @Override
     public void close() {
-        if (ended) {
-            return;
-        }
         ended = true;
-        for (Closeable part : parts) {
-            try {
-                part.close();
-            } catch (Exception | Error e) {
-                LOG.debug("{}: a file that is given up does not close: {}", id, e.toString());
-            }
+        try {
+            writers.close();
+        } catch (Exception | Error e) {
+            LOG.debug("{}: a file that is given up does not close: {}", id, e.toString());
         }
     }
 }

@@ -25,7 +25,7 @@ public final class Attempts implements AutoCloseable {
     }
 
     /**
-     * Runs a map or reduce on the calling thread until it ends. Catches everything, errors too, since a job whose
+     * Runs a task or a sink's step on the calling thread until it ends. Catches everything, errors too, since a job whose
      * attempt ended without a report would wait forever.
      *
      * @param limit how long an attempt may do nothing before it has failed; zero for no limit
@@ -38,7 +38,9 @@ public final class Attempts implements AutoCloseable {
         try {
             attempt.begin(thread::interrupt);
             timeouts.enter(attempt, limit, log);
-            return new TaskAttempt(attempt, source.get(), environment).run();
+            return assignment instanceof Assignment.RunOutput step && environment instanceof AttemptEnvironment ofWorker
+                    ? SinkStep.run(step, source.get(), ofWorker)
+                    : new TaskAttempt(attempt, source.get(), environment).run();
         } catch (Exception | Error e) {
             return failures.report(attempt, e, log.get());
         } finally {

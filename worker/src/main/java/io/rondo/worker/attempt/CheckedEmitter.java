@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.worker.resources.AttemptTimer;
 import java.io.UncheckedIOException;
 
@@ -61,7 +62,10 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
 
     /** Whether to report the exception as it is, and not as a fault of the record. */
     private static boolean isEngineFailure(Throwable e) {
-        return e instanceof UncheckedIOException || e instanceof RondoException || UserCode.isJvmFailure(e);
+        return e instanceof UncheckedIOException
+                || e instanceof RondoException
+                || e instanceof ConnectorFailure
+                || UserCode.isJvmFailure(e);
     }
 
     private void refuse() {

@@ -7,6 +7,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.submit.MissingClass;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.io.ConnectorFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -49,6 +50,12 @@ final class FailureReports {
             kind = ErrorKind.RETRYABLE;
             code = "cancelled";
             message = "The attempt was cancelled.";
+        } else if (cause instanceof ConnectorFailure failed) {
+            kind = failed.mayPass() ? ErrorKind.RETRYABLE : ErrorKind.USER;
+            code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";
+            message = failed.isRefusal()
+                    ? failed.getMessage()
+                    : failed.connector() + ": " + withAdvice(failed.getCause());
         } else if (cause instanceof RondoException known && !users) {
             kind = known.kind();
             code = known.code();

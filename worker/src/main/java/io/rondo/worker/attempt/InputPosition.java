@@ -14,6 +14,12 @@ public final class InputPosition {
     private Object key;
     private Object failedKey;
     private long changes;
+    private boolean inBytes = true;
+
+    /** Says that offsets are those of a source, which has no bytes. */
+    void ofSource() {
+        inBytes = false;
+    }
 
     void record(String inputUri, long byteOffset) {
         changes++;
@@ -48,7 +54,7 @@ public final class InputPosition {
             return "the join of key " + shortened(failedKey);
         }
         if (uri != null) {
-            return "input " + uri + ", record at byte offset " + offset;
+            return "input " + uri + (inBytes ? ", record at byte offset " : ", record ") + offset;
         }
         return key == null ? "" : "the group of key " + shortened(key);
     }

@@ -20,7 +20,7 @@ final class PassThrough {
     /** Whether the task that begins with this operator can pass its records on as views. */
     static boolean possible(StageGraph graph, Operator head) {
         boolean givesViews = head.operation() instanceof Operation.Read read
-                ? graph.plan().inputs().get(read.input()).format().asViews().isPresent()
+                ? graph.plan().inputs().get(read.input()).asViews().isPresent()
                 : head.operation() instanceof Operation.Receive receive
                         && receive.reducer().isEmpty()
                         && receive.shuffle().format().partitioner().isEmpty();
@@ -32,7 +32,10 @@ final class PassThrough {
         return operator.consumers().stream().map(graph.operators()::get).allMatch(consumer -> {
             if (consumer.operation() instanceof Operation.Write write) {
                 OutputPlan<?, ?> output = graph.plan().outputs().get(write.output());
-                return output.format().takesViews() && output.directory().isEmpty();
+                return output.files()
+                                .filter(files -> files.format().takesViews())
+                                .isPresent()
+                        && output.directory().isEmpty();
             }
             return consumer.operation() instanceof Operation.Send send
                     ? maySend && !send.shuffle().format().callsFunctions()

@@ -1,72 +1,54 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
-import io.rondo.api.io.InputFormat;
-import io.rondo.api.io.RecordReader;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.task.Pipeline;
 import io.rondo.worker.resources.AttemptTimer;
-import java.io.IOException;
 import java.util.Map;
 
 /** The input of a map task: the records of its split. */
 final class SplitInput implements TaskInput {
     private final TaskAttempt task;
     private final RunningAttempt attempt;
-    private final InputPlan<?, ?> input;
-    private final InputSplit split;
-    private final Storages storages;
+    private final SplitReader reader;
     private long records;
-    private long bytesBefore;
-    private long bytesRead;
 
     SplitInput(TaskAttempt task, InputPlan<?, ?> input, InputSplit split, Storages storages) {
         this.task = task;
         this.attempt = task.attempt();
-        this.input = input;
-        this.split = split;
-        this.storages = storages;
+        this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
+            task.context().setPosition(slice.uri(), slice.start());
+            return new TimedInputFile(storages.of(slice.uri()).open(slice), attempt.timer());
+        });
+        if (input.source().isPresent()) {
+            attempt.position().ofSource();
+        }
     }
 
     @Override
     public void feed(Pipeline pipeline) throws Exception {
-        InputFormat<?, ?> format = task.passesViews() ? input.format().asViews().orElseThrow() : input.format();
-        long total = split.length();
-        for (FileSlice slice : split.slices()) {
-            try (InputFile file = input.generated().isPresent()
-                            ? null
-                            : new TimedInputFile(storages.of(slice.uri()).open(slice), attempt.timer());
-                    RecordReader<?, ?> reader = format.open(file, slice)) {
-                readAll(reader, slice, total, pipeline);
-            }
-            bytesBefore += slice.length();
-            bytesRead = bytesBefore;
-        }
-    }
-
-    private void readAll(RecordReader<?, ?> reader, FileSlice slice, long total, Pipeline pipeline) throws Exception {
         AttemptContext context = task.context();
-        context.setPosition(slice.uri(), slice.start());
-        while (next(reader)) {
-            context.setPosition(slice.uri(), reader.offset());
-            try {
-                pipeline.accept(reader.key(), reader.value());
-            } catch (Exception | Error e) {
-                throw task.failure(e);
-            }
-            if (++records % AttemptTimer.SAMPLE == 0) {
-                bytesRead = bytesBefore + reader.offset() - slice.start();
-                attempt.reportProgress((double) bytesRead / Math.max(1, total), task::counters);
+        try (reader) {
+            while (next()) {
+                context.setPosition(reader.input(), reader.offset());
+                try {
+                    pipeline.accept(reader.key(), reader.value());
+                } catch (Exception | Error e) {
+                    throw task.failure(e);
+                }
+                if (++records % AttemptTimer.SAMPLE == 0) {
+                    attempt.reportProgress(reader.fraction(), task::counters);
+                }
             }
         }
         task.check();
     }
 
-    private boolean next(RecordReader<?, ?> reader) throws IOException {
-        if (records % AttemptTimer.SAMPLE != 0) {
+    /** The first record is no sample, since its time includes the opening of the input. */
+    private boolean next() throws Exception {
+        if (records % AttemptTimer.SAMPLE != 1) {
             return reader.next();
         }
         long before = attempt.timer().spent();
@@ -77,7 +59,7 @@ final class SplitInput implements TaskInput {
 
     @Override
     public void count(Map<String, Long> counters) {
-        counters.put("rondo.map-input-bytes", bytesRead);
+        counters.put("rondo.map-input-bytes", reader.bytesRead());
         counters.put("rondo.map-input-records", records);
     }
 }

@@ -63,13 +63,7 @@ final class TaskAttempt implements TaskHost {
         this.memory = environment.memory().open();
         this.shuffles = new ShuffleInputs(attempt, graph, stage, environment.openShuffles(scratch, memory));
         this.outputs = new AttemptOutputs(
-                id,
-                output -> graph.partName(stage, id.task(), output),
-                code.submission(),
-                graph.plan().outputs(),
-                environment.store(),
-                environment.storages(),
-                attempt.timer());
+                attempt, graph, code.submission(), environment.store(), environment.storages(), scratch);
         this.context = new AttemptContext(attempt, code, outputs);
     }
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One job's output directory on a foreign store, and the steps of its commit. All hidden directories are siblings of
@@ -294,10 +295,13 @@ public final class ForeignOutput {
         String prefix = attempts() + "/";
         if (!file.uri().startsWith(prefix)
                 || !FILE_NAME.matcher(file.uri().substring(prefix.length())).matches()
-                || !FILE_NAME.matcher(file.name()).matches()) {
+                || !staysInside(file.name())) {
             throw damaged("cannot take " + file.uri() + " as " + file.name()); // the job's code could name any file
         }
-        String target = ready() + "/" + file.name();
+        String target = storage.resolve(ready(), file.name());
+        if (file.name().contains("/")) {
+            storage.makeDirectories(target.substring(0, target.lastIndexOf('/')));
+        }
         Optional<Entry> there = storage.stat(target);
         if (there.isPresent() && storage.stat(file.uri()).isPresent()) {
             storage.deleteTree(target); // from an attempt that an earlier run of this step had chosen
@@ -309,18 +313,35 @@ public final class ForeignOutput {
         FaultPoint.OUTPUT_GATHERED.reached();
     }
 
+    private static boolean staysInside(String path) {
+        return Stream.of(path.split("/", -1)).noneMatch(name -> name.isEmpty() || name.startsWith("."));
+    }
+
     private void check(Map<String, PrivateFile> files, long successLength) throws IOException {
-        List<Entry> present = storage.list(ready());
-        if (present.size() != files.size() + 1) {
-            throw damaged("has " + present.size() + " files in place of " + (files.size() + 1));
+        long present = countFiles(ready());
+        if (present != files.size() + 1L) {
+            throw damaged("has " + present + " files in place of " + (files.size() + 1));
         }
-        for (Entry entry : present) {
-            String name = entry.uri().substring(entry.uri().lastIndexOf('/') + 1);
-            PrivateFile file = files.get(name);
-            long length = name.equals(SuccessFile.NAME) ? successLength : file == null ? -1 : file.length();
-            if (entry.length() != length) {
-                throw damaged("has a file " + name + " of " + entry.length() + " bytes in place of " + length);
-            }
+        checkLength(SuccessFile.NAME, successLength);
+        for (PrivateFile file : files.values()) {
+            checkLength(file.name(), file.length());
+        }
+    }
+
+    private long countFiles(String directory) throws IOException {
+        long count = 0;
+        for (Entry entry : storage.list(directory)) {
+            count += entry.directory() ? countFiles(entry.uri()) : 1;
+        }
+        return count;
+    }
+
+    private void checkLength(String path, long length) throws IOException {
+        long found = storage.stat(storage.resolve(ready(), path))
+                .orElseThrow(() -> damaged("lacks the file " + path))
+                .length();
+        if (found != length) {
+            throw damaged("has a file " + path + " of " + found + " bytes in place of " + length);
         }
     }
 

@@ -3,29 +3,23 @@ package io.rondo.worker.commit;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
-import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.ListManifests;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the steps that the master has chosen for foreign outputs. No user code takes part. */
 public final class OutputActionRunner {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final JobMasterClient master;
     private final FileStore store;
@@ -93,18 +87,8 @@ public final class OutputActionRunner {
 
     private void prepare(ForeignOutput output, RunOutput work) throws IOException {
         List<PrivateFile> files = new ArrayList<>();
-        Manifests page;
-        int from = 0;
-        do {
-            page = master.call(
-                    WorkerProtocol.LIST_MANIFESTS,
-                    new ListManifests(work.attempt().job(), from),
-                    TIMEOUT);
-            for (ChunkRef ref : page.manifests()) {
-                files.addAll(TaskManifest.read(ref, store::readChunk).files(work.output()));
-            }
-            from = page.next();
-        } while (from >= 0);
-        output.prepare(files, page.counters());
+        Map<String, Long> counters = ChosenManifests.read(
+                master, store, work.attempt().job(), manifest -> files.addAll(manifest.files(work.output())));
+        output.prepare(files, counters);
     }
 }

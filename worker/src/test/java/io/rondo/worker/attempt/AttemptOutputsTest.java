@@ -17,10 +17,14 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.submit.ReducerCount;
+import io.rondo.jobmaster.client.submit.SizeEstimates;
+import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.StageGraph;
 import io.rondo.worker.commit.ForeignOutput;
-import io.rondo.worker.resources.AttemptTimer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +69,9 @@ class AttemptOutputsTest {
         JobPlan plan = Plans.define((described, args) -> describe(described, formats), List.of());
         List<OutputTarget> targets = plan.outputs().stream()
                 .map(output -> new OutputTarget(
-                        output.name(), directory.resolve(output.path()).toUri().toString(), false))
+                        output.name(),
+                        directory.resolve(output.destination().name()).toUri().toString(),
+                        false))
                 .toList();
         Storages storages = new Storages(null);
         for (OutputTarget target : targets) {
@@ -75,14 +81,14 @@ class AttemptOutputsTest {
         ProgramCode code = new ProgramCode("Program", List.of(), List.of());
         JobSubmission submission =
                 new JobSubmission("submission", "name", "user", code, "", "/job", 1, 0, targets, Map.of());
+        JobSizes sizes = SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of()))), ReducerCount.of(1), 0);
         return new AttemptOutputs(
-                new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0),
-                output -> "part",
+                new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
+                StageGraph.of(plan, sizes),
                 submission,
-                plan.outputs(),
                 null,
                 storages,
-                new AttemptTimer());
+                directory);
     }
 
     private static void describe(Plan plan, List<OutputFormat<Object, Object>> formats) {

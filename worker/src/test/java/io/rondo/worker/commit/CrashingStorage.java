@@ -3,6 +3,7 @@ package io.rondo.worker.commit;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
+import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.util.List;
@@ -97,5 +98,10 @@ final class CrashingStorage implements OutputStorage {
         }
         change();
         storage.deleteTree(uri);
+    }
+
+    @Override
+    public String resolve(String directory, String path) {
+        return new LocalStorage().resolve(directory, path);
     }
 }

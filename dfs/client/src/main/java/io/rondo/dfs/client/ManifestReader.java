@@ -1,13 +1,9 @@
 package io.rondo.dfs.client;
 
 import io.rondo.dfs.model.ChunkRef;
-import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.protocol.Manifest;
 import java.io.ByteArrayOutputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -17,34 +13,24 @@ import java.util.function.Function;
  */
 final class ManifestReader {
     private final Function<ChunkRef, byte[]> chunks;
-    private volatile Cached cached = new Cached(List.of(), Map.of());
+    private volatile Cached cached = new Cached(List.of(), new SealedTree(List.of()));
 
     /** @param chunks reads a complete chunk */
     ManifestReader(Function<ChunkRef, byte[]> chunks) {
         this.chunks = chunks;
     }
 
-    private record Cached(List<ChunkRef> manifest, Map<String, SealedFile> files) {}
+    private record Cached(List<ChunkRef> manifest, SealedTree files) {}
 
-    /** The directory's files, in the manifest's order. */
-    List<SealedFile> files(List<ChunkRef> manifest) {
-        return List.copyOf(read(manifest).values());
-    }
-
-    /** The file of this name in the directory. */
-    Optional<SealedFile> file(List<ChunkRef> manifest, String name) {
-        return Optional.ofNullable(read(manifest).get(name));
-    }
-
-    private Map<String, SealedFile> read(List<ChunkRef> manifest) {
+    SealedTree read(List<ChunkRef> manifest) {
         Cached last = cached;
         if (!manifest.isEmpty() && last.manifest().equals(manifest)) {
             return last.files();
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         manifest.forEach(chunk -> bytes.writeBytes(chunks.apply(chunk)));
-        Map<String, SealedFile> files = new LinkedHashMap<>();
-        Manifest.WIRE.decode(bytes.toByteArray()).files().forEach(file -> files.putIfAbsent(file.name(), file));
+        SealedTree files =
+                new SealedTree(Manifest.WIRE.decode(bytes.toByteArray()).files());
         cached = new Cached(List.copyOf(manifest), files);
         return files;
     }

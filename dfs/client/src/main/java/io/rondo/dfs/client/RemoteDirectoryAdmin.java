@@ -5,6 +5,7 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
@@ -26,10 +27,19 @@ final class RemoteDirectoryAdmin implements DirectoryAdmin {
     public Summary summary(String path) {
         NamespaceReply reply = namespace.call(new NamespaceRequest.Summarize(path));
         if (reply instanceof NamespaceReply.Sealed sealed) {
-            SealedFile file =
-                    manifests.file(sealed.manifest(), sealed.inside()).orElseThrow(() -> StorePath.missing(path));
-            long space = file.length() * sealed.directory().replication();
-            return new Summary(1, 0, file.length(), space, -1, -1);
+            SealedTree tree = manifests.read(sealed.manifest());
+            Collection<SealedFile> files = tree.filesAt(sealed.inside());
+            if (files.isEmpty()) {
+                throw StorePath.missing(path);
+            }
+            long bytes = files.stream().mapToLong(SealedFile::length).sum();
+            return new Summary(
+                    files.size(),
+                    tree.directoriesAt(sealed.inside()),
+                    bytes,
+                    bytes * sealed.directory().replication(),
+                    -1,
+                    -1);
         }
         NamespaceReply.Summary summary = (NamespaceReply.Summary) reply;
         return new Summary(

@@ -81,6 +81,7 @@ final class RemoteTransactions implements OutputTransactions {
             bytes += file.length();
             check(transaction, file);
         }
+        new SealedTree(sorted).requireNoFileAsDirectory();
         byte[] manifest = Manifest.WIRE.encode(new Manifest(sorted));
         List<ChunkRef> written = new ArrayList<>();
         for (long at = 0; at < manifest.length || at == 0; at += chunkSize) {
@@ -93,7 +94,7 @@ final class RemoteTransactions implements OutputTransactions {
 
     /** The job's code has written the description, and storage nodes will act on it. */
     private static void check(String transaction, SealedFile file) {
-        if (!StorePath.of("/" + file.name()).names().equals(List.of(file.name()))) {
+        if (!StorePath.of("/" + file.name()).names().equals(List.of(file.name().split("/", -1)))) {
             throw RondoException.user(ErrorCode.BAD_PATH, "A job's file cannot have the name " + file.name() + ".");
         }
         long length = 0;

@@ -1,5 +1,6 @@
 package io.rondo.dfs.client;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Principal;
@@ -126,7 +127,8 @@ public final class RondoFileStore implements FileStore {
     public Optional<PathStatus> status(String path) {
         NamespaceReply reply = namespace.call(new NamespaceRequest.Stat(path));
         if (reply instanceof NamespaceReply.Sealed sealed) {
-            return sealedFile(sealed).map(file -> status(sealed, file));
+            return entry(sealed, manifests.read(sealed.manifest()), sealed.inside())
+                    .map(ListedEntry::status);
         }
         return ((NamespaceReply.Status) reply).status();
     }
@@ -183,16 +185,18 @@ public final class RondoFileStore implements FileStore {
     }
 
     private List<ListedEntry> sealedEntries(String path, NamespaceReply.Sealed sealed) {
-        List<SealedFile> files = sealed.inside().isEmpty()
-                ? manifests.files(sealed.manifest())
-                : List.of(sealedFile(sealed).orElseThrow(() -> StorePath.missing(path)));
-        return files.stream()
-                .map(file -> new ListedEntry(status(sealed, file), file.chunks()))
+        SealedTree tree = manifests.read(sealed.manifest());
+        List<String> listed =
+                tree.isDirectory(sealed.inside()) ? tree.children(sealed.inside()) : List.of(sealed.inside());
+        return listed.stream()
+                .map(inside -> entry(sealed, tree, inside).orElseThrow(() -> StorePath.missing(path)))
                 .toList();
     }
 
-    private Optional<SealedFile> sealedFile(NamespaceReply.Sealed sealed) {
-        return manifests.file(sealed.manifest(), sealed.inside());
+    private static Optional<ListedEntry> entry(NamespaceReply.Sealed sealed, SealedTree tree, String inside) {
+        return tree.isDirectory(inside)
+                ? Optional.of(new ListedEntry(sealed.directory().subdirectory(inside), List.of()))
+                : tree.file(inside).map(file -> new ListedEntry(status(sealed, file), file.chunks()));
     }
 
     private static PathStatus status(NamespaceReply.Sealed sealed, SealedFile file) {
@@ -306,7 +310,11 @@ public final class RondoFileStore implements FileStore {
 
     private NamespaceReply.File whole(String path, NamespaceReply reply) {
         if (reply instanceof NamespaceReply.Sealed sealed) {
-            SealedFile file = sealedFile(sealed).orElseThrow(() -> StorePath.missing(path));
+            SealedTree tree = manifests.read(sealed.manifest());
+            SealedFile file = tree.file(sealed.inside())
+                    .orElseThrow(() -> tree.isDirectory(sealed.inside())
+                            ? RondoException.user(ErrorCode.IS_A_DIRECTORY, path + " is a directory.")
+                            : StorePath.missing(path));
             return new NamespaceReply.File(status(sealed, file), file.chunks());
         }
         return whole((NamespaceReply.File) reply);

@@ -13,4 +13,21 @@ public record PathStatus(
         long accessed,
         String owner,
         String group,
-        int mode) {}
+        int mode) {
+    /** The status of a directory within this sealed one, which has no attributes of its own. */
+    public PathStatus subdirectory(String inside) {
+        return new PathStatus(
+                path + "/" + inside,
+                inode,
+                generation,
+                true,
+                0,
+                replication,
+                chunkSize,
+                modified,
+                accessed,
+                owner,
+                group,
+                mode);
+    }
+}

@@ -8,6 +8,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -182,6 +183,14 @@ public final class LocalStorage implements OutputStorage {
         public void close() throws IOException {
             channel.close();
         }
+    }
+
+    @Override
+    public String resolve(String directory, String path) {
+        return uri(path(directory)) + "/"
+                + URLEncoder.encode(path, StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("%2F", "/");
     }
 
     @Override

@@ -26,8 +26,13 @@ public final class RondoStorage implements Storage {
         return "rondo";
     }
 
+    /** Directories have no identity: those within a sealed one share its inode, and would be taken for a loop of links. */
     private static Entry entry(PathStatus status, FileIdentity identity) {
-        return new Entry(StoreUri.of(status.path()), status.directory(), status.length(), identity.toString());
+        return new Entry(
+                StoreUri.of(status.path()),
+                status.directory(),
+                status.length(),
+                status.directory() ? "" : identity.toString());
     }
 
     @Override

@@ -47,9 +47,9 @@ final class ManifestReaderTest {
     private int readsToListAndOpen(int files) {
         List<ChunkRef> manifest = directory("t" + files, files);
         int before = reads;
-        assertEquals(files, manifests.files(manifest).size());
+        assertEquals(files, manifests.read(manifest).filesAt("").size());
         for (int i = 0; i < files; i++) {
-            assertEquals(i, manifests.file(manifest, file(i)).orElseThrow().length());
+            assertEquals(i, manifests.read(manifest).file(file(i)).orElseThrow().length());
         }
         return reads - before;
     }
@@ -65,8 +65,8 @@ final class ManifestReaderTest {
         List<ChunkRef> small = directory("a", 1);
         List<ChunkRef> large = directory("b", 3);
         for (int round = 0; round < 2; round++) {
-            assertEquals(Optional.empty(), manifests.file(small, file(2)));
-            assertEquals(2, manifests.file(large, file(2)).orElseThrow().length());
+            assertEquals(Optional.empty(), manifests.read(small).file(file(2)));
+            assertEquals(2, manifests.read(large).file(file(2)).orElseThrow().length());
         }
     }
 
@@ -74,10 +74,12 @@ final class ManifestReaderTest {
     void aManifestThatCouldNotBeReadIsReadAgain() {
         List<ChunkRef> manifest = directory("a", 2);
         byte[] lost = stored.remove(manifest.get(1));
-        assertThrows(IllegalStateException.class, () -> manifests.files(manifest));
+        assertThrows(IllegalStateException.class, () -> manifests.read(manifest).filesAt(""));
         stored.put(manifest.get(1), lost);
         assertEquals(
                 List.of(file(0), file(1)),
-                manifests.files(manifest).stream().map(SealedFile::name).toList());
+                manifests.read(manifest).filesAt("").stream()
+                        .map(SealedFile::name)
+                        .toList());
     }
 }

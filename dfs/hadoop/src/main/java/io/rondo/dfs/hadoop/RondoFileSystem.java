@@ -10,6 +10,7 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,7 +128,11 @@ public class RondoFileSystem extends ManagedFileSystem {
             throw new IllegalArgumentException(
                     "A handle is made of the status of a file in this store, not of " + status);
         }
-        return StorePathHandle.of(known, inStore(status.getPath()), options);
+        try {
+            return StorePathHandle.of(store(), known, inStore(status.getPath()), options);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

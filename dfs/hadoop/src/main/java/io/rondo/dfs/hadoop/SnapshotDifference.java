@@ -33,7 +33,7 @@ final class SnapshotDifference {
     /**
      * A file or directory, whatever its path is.
      *
-     * @param name its name if it is in a sealed directory, whose files have no inodes; otherwise empty
+     * @param name its path within a sealed directory, whose files have no inodes; otherwise empty
      */
     private record Node(long inode, String name) {}
 
@@ -105,7 +105,7 @@ final class SnapshotDifference {
             for (PathStatus child : store.list(root + (prefix.isEmpty() ? "" : "/" + directory.path()))) {
                 String name = child.path().substring(child.path().lastIndexOf('/') + 1);
                 boolean sealed = child.inode() == directory.status().inode();
-                Node node = new Node(child.inode(), sealed ? name : "");
+                Node node = new Node(child.inode(), sealed ? parent.name() + "/" + name : "");
                 places.put(node, new Place(parent, prefix + name, child));
                 if (child.directory()) {
                     directories.add(node);

@@ -18,20 +18,34 @@ import org.apache.hadoop.fs.PathHandle;
  * Identifies a file by its inode, so that it is found after a rename.
  *
  * @param inode the file's inode; for a file in a sealed directory the directory's
- * @param name the file's name, needed in a sealed directory
+ * @param name the file's path within a sealed directory; else its name
  * @param path the path that the file must still have; empty if it may have been moved
  * @param etag the etag that the file must still have; empty if its content may have changed
  */
 record StorePathHandle(long inode, String name, String path, String etag) implements PathHandle {
     private static final String FORMAT = "rondo-handle-1";
 
-    static StorePathHandle of(RondoFileStatus file, String path, HandleOpt... options) {
+    /** The directories within a sealed one have its inode too. */
+    private static String pathBelowInode(FileStore store, long inode, String path) {
+        int start = path.lastIndexOf('/');
+        for (int slash = start; slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
+            if (store.status(path.substring(0, slash))
+                    .filter(above -> above.inode() == inode)
+                    .isEmpty()) {
+                break;
+            }
+            start = slash;
+        }
+        return path.substring(start + 1);
+    }
+
+    static StorePathHandle of(FileStore store, RondoFileStatus file, String path, HandleOpt... options) {
         HandleOpt.Location location =
                 HandleOpt.getOpt(HandleOpt.Location.class, options).orElse(HandleOpt.moved(false));
         HandleOpt.Data data = HandleOpt.getOpt(HandleOpt.Data.class, options).orElse(HandleOpt.changed(false));
         return new StorePathHandle(
                 file.inode(),
-                file.getPath().getName(),
+                pathBelowInode(store, file.inode(), path),
                 location.allowChange() ? "" : path,
                 data.allowChange() ? "" : file.getEtag());
     }

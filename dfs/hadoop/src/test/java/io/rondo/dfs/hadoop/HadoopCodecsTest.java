@@ -8,7 +8,6 @@ import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.plan.format.TextLines;
 import io.rondo.plan.storage.Storage;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +33,7 @@ class HadoopCodecsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {DefaultCodec.class, GzipCodec.class, BZip2Codec.class, SnappyCodec.class, Lz4Codec.class})
-    void filesOfHadoopsCodecsAreReadAsText(Class<? extends CompressionCodec> type) throws IOException {
+    void filesOfHadoopsCodecsAreReadAsText(Class<? extends CompressionCodec> type) throws Exception {
         CompressionCodec codec = ReflectionUtils.newInstance(type, new Configuration());
         for (int lines : new int[] {0, 1, 200_000}) {
             List<String> text = new ArrayList<>();
@@ -55,7 +54,7 @@ class HadoopCodecsTest {
         }
     }
 
-    private static List<String> read(Path path) throws IOException {
+    private static List<String> read(Path path) throws Exception {
         LocalStorage storage = new LocalStorage();
         Storage.Entry file = storage.stat(path.toUri().toString()).orElseThrow();
         FileSlice whole = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of());

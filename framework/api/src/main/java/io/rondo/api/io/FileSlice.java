@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A range of one input file.
  *
- * @param uri the file; with the scheme {@code range} if the records are generated
+ * @param uri the file
  * @param identity names the file's content, by inode and generation or by size and time, so that a file that was
  *     replaced after submission is noticed
  * @param start the first byte of the range

@@ -1,19 +1,28 @@
 package io.rondo.api.io;
 
+import java.util.List;
+
 /**
- * Where records come from. {@link io.rondo.api.Text}, {@link io.rondo.api.KeyValue}, {@link io.rondo.api.Records} and
- * {@link io.rondo.api.Range} make sources; for files in a format of your own, make an {@link io.rondo.api.Input}. Other
- * implementations are refused.
+ * Reads records from a system other than files. The program makes it anew wherever it is defined, so it may hold anything;
+ * only splits travel. Making it should be cheap, and open nothing.
+ *
+ * <p>An {@link io.rondo.api.IllegalPlan} from it or its readers ends the job at once, with its message. After any other
+ * exception the task is repeated, on another worker if there is one.
  *
  * @param <S> the parts that it is cut into
  */
-public interface Source<K, V, S extends Split> {
-    /** The class of the keys. */
-    Class<K> keyType();
+public interface Source<K, V, S extends Split> extends Origin<K, V> {
+    /**
+     * Cuts the input; each split becomes a task. Called on the client before the job exists, so any exception refuses the
+     * job. Splits should pin what they name, so that reading them later gives the same records or fails.
+     *
+     * @param length the wanted length of a split in bytes, from {@code rondo.split-size}
+     */
+    List<S> splits(long length) throws Exception;
 
-    /** The class of the values. */
-    Class<V> valueType();
-
-    /** The name of the input, for messages. */
-    String name();
+    /**
+     * Reads a split. Called in each attempt, and on the client where a sample is needed: any number of times, also on two
+     * machines at once. Each call must give the same records in the same order.
+     */
+    RecordReader<K, V> open(S split) throws Exception;
 }

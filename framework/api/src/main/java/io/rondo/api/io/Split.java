@@ -2,11 +2,18 @@ package io.rondo.api.io;
 
 import java.util.List;
 
-/** A part of a source that one task reads, alone or with others. */
+/**
+ * A part of an input that one task reads. It must be a record without type parameters, whose components could be a dataset's
+ * values. It is stored with the job and shown in messages, so it holds no secrets.
+ */
 public interface Split {
-    /** The size of the part, in bytes, or in records if the source generates them. */
-    long length();
+    /** About how many bytes it has. The sum decides the number of reducers, and which side of a join is taken for small. */
+    default long length() {
+        return 1;
+    }
 
     /** The hosts that hold its bytes, the best first. Empty if it can be read equally well everywhere. */
-    List<String> hosts();
+    default List<String> hosts() {
+        return List.of();
+    }
 }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * and part files named and written as on a cluster. A byte view is overwritten as soon as it is no longer valid, so
  * that code that keeps one too long shows at once.
  *
- * <p>Paths are local files. The artifact {@code rondo-minicluster} must be on the class path.
+ * <p>Paths are local files. Sinks are written and committed for real. The artifact {@code rondo-minicluster} must be on the class path.
  */
 public final class LocalJobRunner {
     private LocalJobRunner() {}

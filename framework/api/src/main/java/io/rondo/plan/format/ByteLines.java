@@ -4,14 +4,13 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
-import io.rondo.api.io.RecordReader;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Reads lines as views of the buffer, with their byte offset as key. No object is created for a line. */
 public final class ByteLines extends LineFormat<Long, ByteView> {
     @Override
-    public RecordReader<Long, ByteView> open(InputFile file, FileSlice slice) throws IOException {
+    public LineReader<Long, ByteView> open(InputFile file, FileSlice slice) throws IOException {
         return new LineReader<>(file, slice) {
             private final ByteView view = new ByteView();
 

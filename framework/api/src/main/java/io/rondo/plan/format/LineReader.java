@@ -14,7 +14,7 @@ import java.util.Optional;
  * Reads lines as records; subclasses make key and value. The key of a line in a compressed file is its position in
  * {@link DecompressedSlice}, and {@link #offset} is the position in the compressed file.
  */
-abstract class LineReader<K, V> implements RecordReader<K, V> {
+public abstract class LineReader<K, V> implements RecordReader<K, V> {
     final LineScanner lines;
     private final DecompressedSlice compressed;
 

@@ -15,11 +15,7 @@ final class Fingerprint {
             text.append("\nread ")
                     .append(input.paths())
                     .append(' ')
-                    .append(input.format().name());
-            // the record's own toString would be slow, and each attempt computes this
-            input.generated()
-                    .ifPresent(range ->
-                            text.append(' ').append(range.records()).append('/').append(range.tasks()));
+                    .append(input.files().map(files -> files.format().name()).orElseGet(input.origin()::name));
         }
         for (Step step : plan.steps()) {
             text.append('\n').append(step.verb()).append(step.inputs()).append(step.lookups());
@@ -33,8 +29,12 @@ final class Fingerprint {
             }
         }
         for (OutputPlan<?, ?> output : plan.outputs()) {
-            text.append("\nwrite ").append(output.name()).append(' ').append(output.path());
-            text.append(' ').append(output.format().name());
+            text.append("\nwrite ")
+                    .append(output.name())
+                    .append(' ')
+                    .append(output.destination().name());
+            output.files()
+                    .ifPresent(files -> text.append(' ').append(files.format().name()));
         }
         try {
             byte[] digest =

@@ -1,18 +1,38 @@
 package io.rondo.plan.graph;
 
+import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
-import io.rondo.plan.format.RangeSource;
+import io.rondo.api.io.Origin;
+import io.rondo.api.io.Source;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What a step reads.
  *
- * @param paths the input's files; empty if its records are generated
- * @param generated the generated records; empty if records are read from files
+ * @param origin an {@link Input} or a {@link Source}
  */
-public record InputPlan<K, V>(List<String> paths, InputFormat<K, V> format, Optional<RangeSource> generated) {
-    public InputPlan {
-        paths = List.copyOf(paths);
+public record InputPlan<K, V>(Origin<K, V> origin) {
+    /** Empty if it reads a source. */
+    public Optional<Input<K, V>> files() {
+        return origin instanceof Input<K, V> files ? Optional.of(files) : Optional.empty();
+    }
+
+    /** Empty if it reads files. */
+    public Optional<Source<K, V, ?>> source() {
+        return origin instanceof Source<K, V, ?> source ? Optional.of(source) : Optional.empty();
+    }
+
+    /** The paths of its files; none if it reads a source. */
+    public List<String> paths() {
+        return files().map(Input::paths).orElse(List.of());
+    }
+
+    /** The same input with views of bytes as records, if its format has them. */
+    @SuppressWarnings("unchecked")
+    public Optional<InputPlan<?, ?>> asViews() {
+        return files().flatMap(files -> files.format().asViews())
+                .map(views -> new InputPlan<>(
+                        new Input<>(paths(), (InputFormat<Object, Object>) views, Object.class, Object.class)));
     }
 }

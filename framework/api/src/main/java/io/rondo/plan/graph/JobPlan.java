@@ -1,5 +1,6 @@
 package io.rondo.plan.graph;
 
+import io.rondo.api.Output;
 import java.util.BitSet;
 import java.util.List;
 
@@ -49,5 +50,13 @@ public record JobPlan(
             steps.get(id).lookups().forEach(found::set);
         }
         return found;
+    }
+
+    /** The paths of the outputs that are files. */
+    public List<String> outputPaths() {
+        return outputs.stream()
+                .flatMap(output -> output.files().stream())
+                .map(Output::path)
+                .toList();
     }
 }

@@ -44,4 +44,9 @@ public record StepTypes(Supplier<DataType> keys, Supplier<DataType> values, bool
     public Codec<Object> pairs() {
         return Pair.codec(Codecs.value(keys.get()), Codecs.value(values.get()));
     }
+
+    /** The class of the values; Object if the program does not show it. */
+    public Class<?> valueClass() {
+        return known(values).orElse(DataType.of(Object.class)).type();
+    }
 }

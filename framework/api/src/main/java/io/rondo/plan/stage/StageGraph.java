@@ -74,6 +74,11 @@ public record StageGraph(
         return String.format(Locale.ROOT, "part-%s-%05d", stage.kind() == Stage.Kind.MAP ? "m" : "r", number);
     }
 
+    /** The number of a task among those of all stages that may write to an output. */
+    public int writer(Stage stage, int task, int output) {
+        return task + tasksBefore(stage, other -> other.outputs().contains(output));
+    }
+
     private int tasksBefore(Stage stage, Predicate<Stage> counted) {
         int tasks = 0;
         for (Stage other : stages.subList(0, stage.index())) {

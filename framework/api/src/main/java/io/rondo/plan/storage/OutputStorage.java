@@ -8,6 +8,11 @@ import java.io.IOException;
  * relies on exactly the guarantees given here.
  */
 public interface OutputStorage extends Storage {
+    /** The URI of a relative path within a directory. */
+    default String resolve(String directory, String path) {
+        return directory + "/" + path;
+    }
+
     /** Creates a directory and its ancestors, durably. Returns false if it existed. */
     boolean makeDirectories(String uri) throws IOException;
 

@@ -28,7 +28,7 @@ class LinesTest {
 
     @Property
     void eachLineIsReadOnceForAnySliceLength(
-            @ForAll("texts") String text, @ForAll @IntRange(min = 1, max = 20) int sliceLength) throws IOException {
+            @ForAll("texts") String text, @ForAll @IntRange(min = 1, max = 20) int sliceLength) throws Exception {
         byte[] file = text.getBytes(StandardCharsets.US_ASCII);
         List<String> lines = new ArrayList<>();
         for (int start = 0; start < file.length; start += sliceLength) {
@@ -40,7 +40,7 @@ class LinesTest {
 
     @Property
     void aByteOrderMarkIsSkipped(@ForAll("texts") String text, @ForAll @IntRange(min = 3, max = 20) int sliceLength)
-            throws IOException {
+            throws Exception {
         byte[] file = ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8);
         List<String> lines = new ArrayList<>();
         for (int start = 0; start < file.length; start += sliceLength) {
@@ -73,7 +73,7 @@ class LinesTest {
         return lines;
     }
 
-    private static List<String> read(byte[] file, int start, int length) throws IOException {
+    private static List<String> read(byte[] file, int start, int length) throws Exception {
         List<String> lines = new ArrayList<>();
         FileSlice slice = new FileSlice("memory:/", "", start, length, file.length, List.of());
         try (RecordReader<Long, String> reader = new TextLines().open(new Memory(file), slice)) {

@@ -102,7 +102,7 @@ class OutputFormatsTest {
 
     /** Java's text of an array is its type and a number that differs in each run. */
     @Test
-    void aValueWithoutTextIsRefused() throws IOException {
+    void aValueWithoutTextIsRefused() throws Exception {
         for (Object value : new Object[] {new int[] {1}, new String[] {"a"}, new Object()}) {
             for (Object written : new Object[] {
                 value,
@@ -135,7 +135,7 @@ class OutputFormatsTest {
     }
 
     @Test
-    void recordsAndCollectionsWithTextAreWrittenAsJavaPrintsThem() throws IOException {
+    void recordsAndCollectionsWithTextAreWrittenAsJavaPrintsThem() throws Exception {
         List<Object> selfContained = new ArrayList<>();
         selfContained.add(selfContained);
         for (Object value : new Object[] {
@@ -156,7 +156,7 @@ class OutputFormatsTest {
     @Property(tries = 300)
     void aTableWithAnyBytesIsReadAsItWasWritten(
             @ForAll @Size(max = 20) List<@net.jqwik.api.From("fields") byte[]> keys, @ForAll("fields") byte[] value)
-            throws IOException {
+            throws Exception {
         Memory file = new Memory();
         List<Map.Entry<String, String>> expected = new ArrayList<>();
         try (RecordWriter<String, String> out = new TextTable<String, String>().open(file)) {
@@ -180,7 +180,7 @@ class OutputFormatsTest {
     /** So records can be passed on as bytes if no user code needs them. */
     @Property(tries = 200)
     void viewsAreReadAndWrittenLikeStrings(@ForAll @Size(max = 20) List<@net.jqwik.api.From("lines") byte[]> lines)
-            throws IOException {
+            throws Exception {
         Memory input = new Memory();
         for (byte[] line : lines) {
             input.write(line, 0, line.length);
@@ -205,7 +205,7 @@ class OutputFormatsTest {
     }
 
     private static byte[] copied(InputFormat<?, ?> format, byte[] bytes, OutputFormat<Object, Object> written)
-            throws IOException {
+            throws Exception {
         Memory copy = new Memory();
         try (RecordReader<?, ?> in = format.open(new Stored(bytes), all(bytes));
                 RecordWriter<Object, Object> out = written.open(copy)) {
@@ -218,7 +218,7 @@ class OutputFormatsTest {
 
     @Property(tries = 500)
     void numbersAreWrittenAsJavaWritesThem(@ForAll long number, @ForAll int small, @ForAll double real)
-            throws IOException {
+            throws Exception {
         Memory file = new Memory();
         try (RecordWriter<Object, Object> out = new TextTable<>().open(file)) {
             out.write(number, small);
@@ -234,7 +234,7 @@ class OutputFormatsTest {
             @ForAll @IntRange(max = 60) int records,
             @ForAll @IntRange(min = 1, max = 9) int recordLength,
             @ForAll @IntRange(min = 1, max = 30) int sliceLength)
-            throws IOException {
+            throws Exception {
         Random random = new Random(seed);
         int keyLength = 1 + random.nextInt(recordLength);
         byte[] content = new byte[records * recordLength];
@@ -276,7 +276,7 @@ class OutputFormatsTest {
     }
 
     @Test
-    void aFailingToStringIsNotReportedAsAFailureOfTheDisk() throws IOException {
+    void aFailingToStringIsNotReportedAsAFailureOfTheDisk() throws Exception {
         Object broken = new Object() {
             @Override
             public String toString() {

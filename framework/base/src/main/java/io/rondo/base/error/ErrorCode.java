@@ -42,6 +42,8 @@ public enum ErrorCode {
     SUSPENDED,
     TASK_PROCESS_EXITED,
     TASK_TIMEOUT,
+    /** A source or sink says that the job cannot run, so the task is not repeated. */
+    CONNECTOR_REFUSED,
     UNREACHABLE,
     VIEW_UNREADABLE,
     WRONG_CLUSTER,

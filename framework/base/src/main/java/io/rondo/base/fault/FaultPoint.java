@@ -42,6 +42,16 @@ public enum FaultPoint {
     /** The reservation is deleted too; the master does not know it yet. */
     OUTPUT_CLEANED,
 
+    // A sink, in the task process that calls its committer; a step that is done has not been reported
+    SINK_RESERVING,
+    SINK_RESERVED,
+    SINK_PREPARING,
+    SINK_PREPARED,
+    SINK_PUBLISHING,
+    SINK_PUBLISHED,
+    SINK_CLEANING,
+    SINK_CLEANED,
+
     // The outputs in Rondo's store, on the master
     STORE_RESERVING,
     STORE_RESERVED,

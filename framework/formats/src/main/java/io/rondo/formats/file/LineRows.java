@@ -3,13 +3,13 @@ package io.rondo.formats.file;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-import io.rondo.api.io.RecordReader;
 import io.rondo.plan.format.ByteLines;
+import io.rondo.plan.format.LineReader;
 import java.io.IOException;
 
 /** The base of readers that make records of lines. The engine's lines know slices, compressed files and byte order marks. */
 public abstract class LineRows<R> implements SliceReader<Long, R> {
-    private final RecordReader<Long, ByteView> lines;
+    private final LineReader<Long, ByteView> lines;
     private final boolean fromStart;
     private long linesRead;
     private long firstLine;

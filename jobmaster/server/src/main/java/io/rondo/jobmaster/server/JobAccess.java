@@ -57,12 +57,7 @@ final class JobAccess implements AutoCloseable {
 
     RpcServices services() {
         RpcServices services = control.services();
-        Stream.of(
-                        ClusterProtocol.DESCRIBE,
-                        ClientProtocol.WORKERS,
-                        WorkerProtocol.POLL,
-                        WorkerProtocol.REPORT,
-                        WorkerProtocol.LIST_MANIFESTS)
+        Stream.of(ClusterProtocol.DESCRIBE, ClientProtocol.WORKERS, WorkerProtocol.POLL, WorkerProtocol.REPORT)
                 .forEach(method -> byRoleAlone(services, method));
         return services.on(ClientProtocol.SUBMIT, this::submit)
                 .on(ClientProtocol.LIST, this::list)
@@ -101,6 +96,9 @@ final class JobAccess implements AutoCloseable {
                 .on(
                         WorkerProtocol.DESCRIBE_JOB,
                         (ask, caller) -> ofOwnJob(WorkerProtocol.DESCRIBE_JOB, ask, ask.job(), caller))
+                .on(
+                        WorkerProtocol.LIST_MANIFESTS,
+                        (ask, caller) -> ofOwnJob(WorkerProtocol.LIST_MANIFESTS, ask, ask.job(), caller))
                 .on(WorkerProtocol.CERTIFY_TASKS, this::certify);
     }
 

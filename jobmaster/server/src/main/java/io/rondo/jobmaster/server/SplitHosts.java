@@ -22,13 +22,10 @@ final class SplitHosts {
         this.maps = maps;
     }
 
-    /** Adds the next splits, and returns whether more are expected. A split's hosts are those of its first slice. */
+    /** Adds the next splits, and returns whether more are expected.  */
     boolean add(List<InputSplit> splits) {
         for (InputSplit split : splits.subList(0, Math.min(splits.size(), maps - all.size()))) {
-            all.add(
-                    split.slices().isEmpty()
-                            ? List.of()
-                            : shared(split.slices().get(0).hosts()));
+            all.add(shared(split.hosts()));
         }
         return !splits.isEmpty() && all.size() < maps;
     }

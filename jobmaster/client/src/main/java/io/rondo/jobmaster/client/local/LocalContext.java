@@ -4,7 +4,7 @@ import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.LocalEngine;
 import io.rondo.plan.local.TaskThread;
@@ -18,7 +18,7 @@ final class LocalContext implements TaskContext {
     private final AttemptId id;
     private final LocalEngine.Job job;
     private final Map<String, String> settings;
-    private final LocalOutputs outputs;
+    private final TaskOutputs outputs;
     private final KeptCounters counters;
     private final TaskThread thread = new TaskThread();
     private final Map<String, StrictEmitter<Object, Object>> named = new TreeMap<>();
@@ -29,7 +29,7 @@ final class LocalContext implements TaskContext {
             AttemptId id,
             LocalEngine.Job job,
             Map<String, String> settings,
-            LocalOutputs outputs,
+            TaskOutputs outputs,
             KeptCounters counters) {
         this.id = id;
         this.job = job;
@@ -81,10 +81,7 @@ final class LocalContext implements TaskContext {
     public <K, V> Emitter<K, V> output(String name) {
 
         thread.require(); // the emitter serves the thread that makes it
-        return (Emitter<K, V>) named.computeIfAbsent(name, asked -> {
-            OutputPlan<?, ?> output = outputs.named(asked);
-            return new StrictEmitter<>((key, value) -> outputs.write(output, key, value));
-        });
+        return (Emitter<K, V>) named.computeIfAbsent(name, asked -> new StrictEmitter<>(outputs.named(asked)));
     }
 
     /** Throws the failure of an earlier write to a named output, even if user code caught it. */

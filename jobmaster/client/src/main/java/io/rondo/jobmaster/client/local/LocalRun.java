@@ -3,17 +3,17 @@ package io.rondo.jobmaster.client.local;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
-import io.rondo.api.io.RecordReader;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
-import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.DirectCommit;
+import io.rondo.plan.io.SplitReader;
+import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.local.BorrowedView;
 import io.rondo.plan.local.EncodedRecord;
 import io.rondo.plan.local.KeptCounters;
@@ -31,6 +31,7 @@ import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.Pipeline;
 import io.rondo.plan.task.StrictEmitter;
 import io.rondo.plan.task.TaskHost;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task defines the
@@ -48,7 +50,8 @@ final class LocalRun {
     private final JobPlanner.PlannedJob planned;
     private final Storage files;
     private final KeptCounters counters = new KeptCounters();
-    private final Map<String, Map<String, byte[]>> results = new TreeMap<>();
+    private final LocalOutputs results;
+    private final List<Map<Integer, String>> receipts = new ArrayList<>();
     /** By the shuffles' ids. */
     private final Map<Integer, LocalShuffle<Object, Object>> shuffles = new HashMap<>();
     /** By the indexes of the planning stages. */
@@ -60,10 +63,23 @@ final class LocalRun {
         this.job = job;
         this.planned = planned;
         this.files = files;
+        this.results = new LocalOutputs("local-" + UUID.randomUUID(), planned, new TreeMap<>());
     }
 
     /** @throws Exception unchanged from the user's code */
     LocalEngine.Outcome run() throws Exception {
+        try (DirectCommit sinks = new DirectCommit(planned.plan(), results.job())) {
+            sinks.reserve();
+            runTasks();
+            sinks.prepare(receipts);
+            sinks.publish();
+        } catch (ConnectorFailure e) {
+            throw (Exception) e.getCause();
+        }
+        return new LocalEngine.Outcome(results.files(), counters.values());
+    }
+
+    private void runTasks() throws Exception {
         for (Stage stage : planned.graph().stages()) {
             for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
                 JobPlan plan = Plans.define(job.program().get(), job.arguments());
@@ -71,7 +87,6 @@ final class LocalRun {
                 new LocalTask(StageGraph.of(plan, planned.graph().sizes()), stage.index(), task).run();
             }
         }
-        return new LocalEngine.Outcome(results, counters.values());
     }
 
     private LocalShuffle<Object, Object> records(Shuffle shuffle) {
@@ -82,7 +97,7 @@ final class LocalRun {
         private final StageGraph graph;
         private final Stage stage;
         private final int task;
-        private final LocalOutputs outputs;
+        private final TaskOutputs outputs;
         private final LocalContext context;
         private final List<StrictEmitter<Object, Object>> emitters = new ArrayList<>();
 
@@ -90,14 +105,14 @@ final class LocalRun {
             this.graph = graph;
             this.stage = graph.stages().get(stageIndex);
             this.task = task;
-            this.outputs = new LocalOutputs(
-                    output -> graph.partName(stage, task, output), graph.plan().outputs(), planned.settings());
+            this.outputs = new TaskOutputs(graph, stage, task, results);
             AttemptId id = new AttemptId("local", new StageNumbers(graph).of(stage), task, 0);
             this.context = new LocalContext(id, job, planned.settings(), outputs, counters);
         }
 
         void run() throws Exception {
-            try (Pipeline pipeline = new Pipeline(graph, stage, task, this)) {
+            try (outputs;
+                    Pipeline pipeline = new Pipeline(graph, stage, task, this)) {
                 pipeline.setup();
                 if (graph.head(stage, task).operation() instanceof Operation.Receive receive) {
                     receive(receive.shuffle(), pipeline);
@@ -110,25 +125,21 @@ final class LocalRun {
                     choices.put(stage.index(), choice);
                     graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
                 }
+                emitters.forEach(StrictEmitter::check);
+                context.check();
+                receipts.add(outputs.prepare());
             }
-            emitters.forEach(StrictEmitter::check);
-            context.check();
-            outputs.finish(results);
         }
 
         private void read(InputSplit split, Pipeline pipeline) throws Exception {
-            InputPlan<?, ?> input = graph.plan().inputs().get(split.input());
-            for (FileSlice slice : split.slices()) {
-                try (InputFile file = input.generated().isPresent() ? null : files.open(slice);
-                        RecordReader<?, ?> reader = input.format().open(file, slice)) {
-                    while (reader.next()) {
-                        context.at(slice.uri(), reader.offset());
-                        BorrowedView<?> key = BorrowedView.of(reader.key());
-                        BorrowedView<?> value = BorrowedView.of(reader.value());
-                        pipeline.accept(key.value(), value.value());
-                        key.end();
-                        value.end();
-                    }
+            try (SplitReader reader = SplitReader.of(graph.plan(), split, files::open)) {
+                while (reader.next()) {
+                    context.at(reader.input(), reader.offset());
+                    BorrowedView<?> key = BorrowedView.of(reader.key());
+                    BorrowedView<?> value = BorrowedView.of(reader.value());
+                    pipeline.accept(key.value(), value.value());
+                    key.end();
+                    value.end();
                 }
             }
         }
@@ -160,8 +171,8 @@ final class LocalRun {
         }
 
         @Override
-        public Emitter<Object, Object> write(int output) {
-            return strict(outputs.main(output));
+        public Emitter<Object, Object> write(int output) throws IOException {
+            return strict(outputs.open(output));
         }
 
         @Override
@@ -188,7 +199,7 @@ final class LocalRun {
 
         @Override
         public Path scratch() {
-            return Path.of(System.getProperty("java.io.tmpdir"));
+            return results.scratch();
         }
     }
 }

@@ -100,6 +100,11 @@ public record JobSubmission(
                 serial);
     }
 
+    /** The name by which sinks know the job of this submission, as {@link io.rondo.api.io.Attempt#job}. */
+    public String uniqueName(String job) {
+        return job + "-" + submission;
+    }
+
     /** How long a task may make no progress before it fails; zero for ever. */
     public Duration taskTimeout() {
         SettingKey key = SettingKey.TASK_TIMEOUT;
@@ -122,8 +127,25 @@ public record JobSubmission(
      */
     public record Artifact(String kind, String name, String sha256, long length, String uri) {}
 
-    /** {@code uri} with scheme {@code rondo}, {@code file} or {@code hdfs}. */
+    /** {@code uri} with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name. */
     public record OutputTarget(String name, String uri, boolean overwrite) {
+        private static final String SINK = "sink:";
+
+        /** The output that goes to the sink with the name {@code sink}. */
+        public static OutputTarget ofSink(String name, String sink) {
+            return new OutputTarget(name, SINK + sink, false);
+        }
+
+        /** Whether the job's own code commits the output, in a task process. */
+        public boolean isSink() {
+            return uri.startsWith(SINK);
+        }
+
+        /** The URI of a directory, or the name of a sink. */
+        public String place() {
+            return isSink() ? uri.substring(SINK.length()) : uri;
+        }
+
         /** Whether the output is in Rondo's store, which publishes it. Others are published by the workers. */
         public boolean inStore() {
             return StoreUri.isInStore(uri);

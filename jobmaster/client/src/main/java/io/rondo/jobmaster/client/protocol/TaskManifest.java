@@ -8,8 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The files that a prepared attempt has written, by output. Stored as a chunk of the job's transaction. */
-public record TaskManifest(AttemptId attempt, List<OutputFiles> outputs, Map<String, Long> counters) {
+/**
+ * What a prepared attempt has written, by output. Stored as a chunk of the job's transaction.
+ *
+ * @param receipts what the writers of sinks have returned
+ */
+public record TaskManifest(
+        AttemptId attempt, List<OutputFiles> outputs, Map<String, Long> counters, Map<Integer, String> receipts) {
+    /** The manifest of an attempt that has written only files. */
+    public TaskManifest(AttemptId attempt, List<OutputFiles> outputs, Map<String, Long> counters) {
+        this(attempt, outputs, counters, Map.of());
+    }
+
     public static final Wire<TaskManifest> WIRE = Wire.of(TaskManifest.class);
 
     /** Enough for some 100,000 chunks. */

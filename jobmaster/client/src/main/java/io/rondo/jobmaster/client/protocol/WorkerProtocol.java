@@ -6,6 +6,7 @@ import io.rondo.base.rpc.RpcMethod;
 import io.rondo.dfs.model.ChunkRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The jobmaster's RPC methods for workers. Workers poll; the master never calls a worker. */
@@ -36,8 +37,8 @@ public final class WorkerProtocol {
             "jobmaster/certify-tasks", DescribeJob.class, TaskCertificate.class, Set.of(PeerRole.WORKER));
 
     /** The files that a job's tasks have written, for a step of an output. Sent in pages. */
-    public static final RpcMethod<ListManifests, Manifests> LIST_MANIFESTS =
-            new RpcMethod<>("jobmaster/list-manifests", ListManifests.class, Manifests.class, Set.of(PeerRole.WORKER));
+    public static final RpcMethod<ListManifests, Manifests> LIST_MANIFESTS = new RpcMethod<>(
+            "jobmaster/list-manifests", ListManifests.class, Manifests.class, Set.of(PeerRole.WORKER, PeerRole.TASK));
 
     /**
      * @param worker unique for each process
@@ -96,8 +97,12 @@ public final class WorkerProtocol {
         /** A task that feeds no stage is prepared: its files are durable and listed in the manifest. */
         record Prepared(AttemptId attempt, ChunkRef manifest, Map<String, Long> counters) implements Report {}
 
-        /** A step of an output on a foreign store is done. */
-        record OutputDone(AttemptId attempt, String detail) implements Report {}
+        /**
+         * A step of a sink or of an output on a foreign store is done.
+         *
+         * @param receipt what a sink's committer has returned from preparing; else empty
+         */
+        record OutputDone(AttemptId attempt, String receipt) implements Report {}
 
         /** {@code where} names input file and record offset; {@code log} is the end of the attempt's log. */
         record Failed(AttemptId attempt, ErrorKind kind, String code, String message, String where, String log)
@@ -172,8 +177,18 @@ public final class WorkerProtocol {
 
         record RunReduce(AttemptId attempt) implements Assignment {}
 
-        /** A step of an output on a foreign store. */
-        record RunOutput(AttemptId attempt, int output, OutputAction action) implements Assignment {}
+        /**
+         * A step of a sink or of an output on a foreign store.
+         *
+         * @param committed the receipt of a sink's preparation, once the job is committed
+         */
+        record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed)
+                implements Assignment {
+            /** Grows with each step of an output and each attempt of a step, since the master never returns to an earlier step. */
+            public long call() {
+                return ((long) action.ordinal() << Integer.SIZE) + attempt.attempt() + 1;
+            }
+        }
     }
 
     /** The steps of an output on a foreign store. Each can be repeated. */

@@ -1,8 +1,10 @@
 package io.rondo.jobmaster.client.submit;
 
+import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.Source;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -10,9 +12,10 @@ import io.rondo.plan.InputSplit;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.plan.format.RangeSource;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.SourceSplits;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,9 +30,6 @@ import java.util.function.Function;
 public final class InputSplitter {
     /** The approximate size of decompressed text in relation to its compressed size. */
     private static final int GROWTH = 4;
-
-    /** The URI of generated records. Positions and lengths of its slices count records. */
-    static final String GENERATED = "range:/";
 
     /** Limits the size of a split's description. */
     private static final int MAX_SLICES = 2_000;
@@ -51,10 +51,10 @@ public final class InputSplitter {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
-            if (description.generated().isPresent()) {
-                splits.addAll(generated(input, description.generated().get()));
+            if (description.source().isPresent()) {
+                splits.addAll(fromSource(input, description.source().get()));
             } else {
-                splits.addAll(fromFiles(input, description, resolve));
+                splits.addAll(fromFiles(input, description.files().orElseThrow(), resolve));
             }
         }
         requireTaskLimit(splits.size());
@@ -70,23 +70,22 @@ public final class InputSplitter {
         }
     }
 
-    private static List<InputSplit> generated(int input, RangeSource range) {
-        requireTaskLimit(range.tasks());
-        List<InputSplit> splits = new ArrayList<>();
-        for (int task = 0; task < range.tasks(); task++) {
-            long start = share(range, task);
-            long count = share(range, task + 1) - start;
-            splits.add(new InputSplit(
-                    input, List.of(new FileSlice(GENERATED, "", start, count, range.records(), List.of()))));
+    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source) {
+        try {
+            return SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit);
+        } catch (ConnectorFailure e) {
+            throw new RondoException(ErrorKind.USER, "input-unreadable", "Cannot read " + e.getMessage(), e);
+        } catch (LinkageError e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "input-unreadable",
+                    "Cannot read " + source.name() + ": "
+                            + MissingClass.advice(e).orElseGet(e::toString),
+                    e);
         }
-        return splits;
     }
 
-    private static long share(RangeSource range, int task) {
-        return range.records() / range.tasks() * task + Math.min(task, range.records() % range.tasks());
-    }
-
-    private List<InputSplit> fromFiles(int input, InputPlan<?, ?> description, Function<String, String> resolve) {
+    private List<InputSplit> fromFiles(int input, Input<?, ?> description, Function<String, String> resolve) {
         Packer packer = new Packer(input);
         InputFiles files = new InputFiles(storages, resolve);
         for (String path : description.paths()) {

@@ -3,11 +3,14 @@ package io.rondo.jobmaster.client.submit;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.sql.Driver;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 
 /**
  * Loads a job's classes and resources from its own jars first, on the client and in tasks, so that a job can use other
@@ -31,6 +34,18 @@ public final class JobClassLoader extends URLClassLoader {
     /** The loader has no name, since that would appear in each line of the stack traces that users read. */
     public JobClassLoader(List<URL> jars, ClassLoader engine) {
         super(jars.toArray(URL[]::new), engine);
+        if (findResource(SERVICES + "java.sql.Driver") != null) {
+            registerDrivers();
+        }
+    }
+
+    /** DriverManager looks for drivers only once in a process, so it would not find those of a second job or loader. */
+    private void registerDrivers() {
+        try {
+            ServiceLoader.load(Driver.class, this).forEach(driver -> {}); // a driver registers itself when it is loaded
+        } catch (ServiceConfigurationError | LinkageError unusable) {
+            // DriverManager passes over such a driver too, and tells who asks for it that there is none.
+        }
     }
 
     @Override

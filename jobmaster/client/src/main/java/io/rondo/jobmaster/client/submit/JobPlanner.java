@@ -76,7 +76,7 @@ public final class JobPlanner {
         List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
         OutputLocations.requireOutsideInputs(
-                outputs,
+                outputs.stream().filter(output -> !output.isSink()).toList(),
                 plan.inputs().stream()
                         .flatMap(input -> input.paths().stream())
                         .flatMap(path -> GlobPattern.parts(path).stream())
@@ -223,25 +223,33 @@ public final class JobPlanner {
 
     private List<OutputTarget> outputs(JobPlan plan, boolean overwrite, Consumer<OutputTarget> writable) {
         OutputLocations.requireSeparate(
-                plan.outputs().stream().map(output -> paths.uri(output.path())).toList());
+                plan.outputPaths().stream().map(paths::uri).toList());
         List<OutputTarget> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
-            String uri = paths.uri(output.path());
-            try {
-                if (!overwrite && storages.apply(uri).stat(uri).isPresent()) {
-                    throw RondoException.user(
-                            "output-exists",
-                            "The output " + output.path() + " exists already and nothing in it was touched. Choose"
-                                    + " another, remove it, or give --overwrite.");
-                }
-            } catch (IOException e) {
-                throw new RondoException(
-                        ErrorKind.USER, "output-unusable", "The output " + output.path() + " cannot be used: " + e, e);
-            }
-            OutputTarget target = new OutputTarget(output.name(), uri, overwrite);
+            OutputTarget target = output.files()
+                    .map(files -> directory(output.name(), files.path(), overwrite))
+                    .orElseGet(() -> OutputTarget.ofSink(
+                            output.name(), output.destination().name()));
             writable.accept(target);
             targets.add(target);
         }
         return targets;
+    }
+
+    private OutputTarget directory(String name, String path, boolean overwrite) {
+        String uri = paths.uri(path);
+        Storage storage = storages.apply(uri);
+        try {
+            if (!overwrite && storage.stat(uri).isPresent()) {
+                throw RondoException.user(
+                        "output-exists",
+                        "The output " + path + " exists already and nothing in it was touched. Choose"
+                                + " another, remove it, or give --overwrite.");
+            }
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "output-unusable", "The output " + path + " cannot be used: " + e, e);
+        }
+        return new OutputTarget(name, uri, overwrite);
     }
 }

@@ -1,15 +1,13 @@
 package io.rondo.jobmaster.client.submit;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
-import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.graph.Action;
-import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.shuffle.KeyRanges;
 import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Stage;
@@ -85,14 +83,13 @@ final class KeySampler {
             InputSplit split = ordered.get(graph.split(task.stage, task.index));
             try (Pipeline pipeline = new Pipeline(graph, task.stage, task.index, host, steps::get)) {
                 pipeline.setup();
-                int left = RECORDS / chosen;
-                for (int slice = 0; slice < split.slices().size() && left > 0; slice++) {
-                    left = read(
-                            graph.plan().inputs().get(split.input()),
-                            split.slices().get(slice),
-                            left,
-                            pipeline);
-                }
+                read(
+                        SplitReader.of(
+                                graph.plan(),
+                                split,
+                                slice -> storages.apply(slice.uri()).open(slice)),
+                        RECORDS / chosen,
+                        pipeline);
                 pipeline.cleanup(); // a mapper that adds up in memory emits only here
             } catch (RondoException e) {
                 throw e;
@@ -113,24 +110,19 @@ final class KeySampler {
                 e);
     }
 
-    /** Returns how many of the wanted records are still missing. */
-    private int read(InputPlan<?, ?> input, FileSlice slice, int most, Pipeline pipeline) throws Exception {
-        int left = most;
-        try (InputFile file = input.generated().isPresent()
-                        ? null
-                        : storages.apply(slice.uri()).open(slice);
-                RecordReader<?, ?> reader = input.format().open(file, slice)) {
-            while (left > 0 && reader.next()) {
-                context.setPosition(slice.uri(), reader.offset());
+    private void read(SplitReader reader, int most, Pipeline pipeline) throws Exception {
+        try (reader) {
+            for (int left = most; left > 0 && reader.next(); left--) {
+                context.setPosition(reader.input(), reader.offset());
                 pipeline.accept(reader.key(), reader.value());
-                left--;
             }
+        } catch (ConnectorFailure e) {
+            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage());
         } catch (UnreadableInput e) {
             throw RondoException.user(
-                    "input-unreadable", "The input " + slice.uri() + " cannot be read: " + e.getMessage());
+                    "input-unreadable", "The input " + reader.input() + " cannot be read: " + e.getMessage());
         } catch (IOException e) {
-            throw RondoException.user("input-unreadable", "The input " + slice.uri() + " cannot be read: " + e);
+            throw RondoException.user("input-unreadable", "The input " + reader.input() + " cannot be read: " + e);
         }
-        return left;
     }
 }

@@ -1,6 +1,5 @@
 package io.rondo.jobmaster.client.submit;
 
-import io.rondo.api.io.FileSlice;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.plan.InputSplit;
@@ -18,9 +17,6 @@ public record ReducerCount(int given, int slots) {
 
     /** A reduce with more input than this would take too long to repeat. */
     private static final long MAX_BYTES = 640 << 20;
-
-    /** The assumed size of a generated record. */
-    private static final long GENERATED_RECORD_BYTES = 100;
 
     private static final int MAX = 10_000;
 
@@ -44,15 +40,7 @@ public record ReducerCount(int given, int slots) {
 
     /** The size of an input. */
     static long bytes(List<InputSplit> input) {
-        long bytes = 0;
-        for (InputSplit split : input) {
-            for (FileSlice slice : split.slices()) {
-                bytes += slice.uri().equals(InputSplitter.GENERATED)
-                        ? slice.length() * GENERATED_RECORD_BYTES
-                        : slice.length();
-            }
-        }
-        return bytes;
+        return input.stream().mapToLong(InputSplit::length).sum();
     }
 
     /** One for little input; one for each slot if each has enough input; for much input a multiple of the slots. */

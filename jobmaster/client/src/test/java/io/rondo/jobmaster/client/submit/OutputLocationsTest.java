@@ -70,7 +70,7 @@ class OutputLocationsTest {
 
     @Test
     void anInputCannotBeReplaced() {
-        List<InputSplit> splits = List.of(reading("rondo:/in/a/part-0"), reading("range:/"));
+        List<InputSplit> splits = List.of(reading("rondo:/in/a/part-0"), new InputSplit(0, List.of()));
         for (String output : List.of("rondo:/in", "rondo:/in/a", "rondo:/in/a/part-0")) {
             List<OutputTarget> replacing = List.of(new OutputTarget("main", output, true));
             assertEquals(

@@ -3,8 +3,10 @@ package io.rondo.jobmaster.client.submit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Range;
 import io.rondo.api.io.FileSlice;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.io.SourceSplits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +43,9 @@ class ReducerCountTest {
 
     @Test
     void generatedRecordsCountAHundredBytes() {
-        assertEquals(2, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split(InputSplitter.GENERATED, 1_000_000)))));
-        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split(InputSplitter.GENERATED, 1_000)))));
+        assertEquals(
+                2, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000_000, 1), 1, count -> {}))));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000, 1), 1, count -> {}))));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.CounterLimits;
+import io.rondo.plan.io.Participant;
 import java.util.Collection;
 import java.util.Map;
 
@@ -82,6 +83,10 @@ final class CommandRules {
             require(isValid(planned.choice()), planned.attempt(), "has made no choice, or too large a one");
         } else if (report instanceof Report.OutputDone done) {
             require(done.attempt().kind() == StageKind.OUTPUT, done.attempt(), "is not commit work");
+            require(
+                    done.receipt() == null || done.receipt().length() <= Participant.MAX_RECEIPT_BYTES,
+                    done.attempt(),
+                    "has returned too long a receipt");
         } else if (report instanceof Report.Failed failed) {
             require(
                     failed.kind() != null && failed.code() != null,

@@ -286,6 +286,10 @@ record Job(
         return false;
     }
 
+    boolean isSink(int output) {
+        return submission.outputs().get(output).isSink();
+    }
+
     boolean inStore(int output) {
         return submission.outputs().get(output).inStore();
     }

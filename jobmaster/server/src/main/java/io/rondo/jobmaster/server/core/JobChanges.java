@@ -177,7 +177,15 @@ final class JobChanges {
         require(
                 done.output() >= 0 && done.output() < job.commitment().outputs().size(),
                 "there is no output " + done.output());
-        Job next = job.with(job.commitment().outputAt(done.output(), done.step()));
+        JobCommit commit = job.commitment().outputAt(done.output(), done.step());
+        Job next = job.with(done.receipt()
+                .map(receipt -> commit.withReceipt(done.output(), receipt))
+                .orElse(commit));
+        if (job.isSink(done.output())
+                && job.outputRuns(done.output())
+                && OutputActionPlanner.saysBlocked(job.current().note())) {
+            next = next.at(next.current().noted(""));
+        }
         for (OutputAction action : OutputAction.values()) {
             if (OutputStep.after(action) == done.step()) {
                 return outputTaskDone(next, Job.outputTask(done.output(), action), done.time());

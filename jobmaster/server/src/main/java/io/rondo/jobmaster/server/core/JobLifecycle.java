@@ -135,6 +135,13 @@ final class JobLifecycle {
         if (!cancelled.isEmpty()) {
             return changed(cancelled);
         }
+        List<JobRecord> untouched = OutputActionPlanner.sinksToClean(job)
+                .filter(output -> OutputActionPlanner.isUntouchedSink(job, output))
+                .<JobRecord>mapToObj(output -> new JobRecord.OutputStepDone(job.id(), output, OutputStep.CLEANED, now))
+                .toList();
+        if (!untouched.isEmpty()) {
+            return changed(untouched);
+        }
         if (!job.allAt(OutputStep.CLEANED)) {
             return workers.userCodeStopped(job, now) ? finishInStore(job) : unchanged();
         }
@@ -144,7 +151,10 @@ final class JobLifecycle {
     }
 
     private static CommandResult<JobRecord, JobEffect> finishInStore(Job job) {
-        return job.store() == OutputStep.CLEANED ? unchanged() : only(new JobEffect.FinishInStore(job.id()));
+        return job.store() == OutputStep.CLEANED
+                        || OutputActionPlanner.sinksToClean(job).findAny().isPresent()
+                ? unchanged()
+                : only(new JobEffect.FinishInStore(job.id()));
     }
 
     private static CommandResult<JobRecord, JobEffect> decideCell(Job job, boolean commit) {

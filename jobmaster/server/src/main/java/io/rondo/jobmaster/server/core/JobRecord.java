@@ -9,6 +9,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import java.util.Map;
+import java.util.Optional;
 
 /** The records of the jobmaster's journal. Alternatives and components are appended, never reordered. */
 public sealed interface JobRecord
@@ -90,8 +91,17 @@ public sealed interface JobRecord
      */
     record MapLost(String job, int task, String reason, boolean unfetched, long time, int stage) implements JobRecord {}
 
-    /** A step of a foreign output is done: RESERVED, PREPARED, PUBLISHED or CLEANED. */
-    record OutputStepDone(String job, int output, OutputStep step, long time) implements JobRecord {}
+    /**
+     * A step of a sink or a foreign output is done: RESERVED, PREPARED, PUBLISHED or CLEANED.
+     *
+     * @param receipt what a sink's committer has returned from preparing
+     */
+    record OutputStepDone(String job, int output, OutputStep step, long time, Optional<String> receipt)
+            implements JobRecord {
+        OutputStepDone(String job, int output, OutputStep step, long time) {
+            this(job, output, step, time, Optional.empty());
+        }
+    }
 
     /** The steps of an output, in order. */
     enum OutputStep {

@@ -1,12 +1,32 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** Decides which step of an output on a foreign store is next. A worker runs it. */
+/**
+ * Decides which step of a sink or of an output on a foreign store is next. A worker runs it. A sink's steps run the job's code,
+ * which can be read from the store only while the job's transaction there is open.
+ */
 final class OutputActionPlanner {
+    private static final String PUBLICATION_BLOCKED = "Committed, but publication is blocked: ";
+    private static final String CLEANING_BLOCKED = "Cleaning up is blocked: ";
+
     private OutputActionPlanner() {}
+
+    /** How a job's note begins while this step keeps failing. */
+    static String blocked(AttemptId step) {
+        return Job.actionOf(step.task()) == OutputAction.PUBLISH ? PUBLICATION_BLOCKED : CLEANING_BLOCKED;
+    }
+
+    /** Such a note is out of date once a step has succeeded. Another step that is still blocked writes it again. */
+    static boolean saysBlocked(String note) {
+        return note != null && (note.startsWith(PUBLICATION_BLOCKED) || note.startsWith(CLEANING_BLOCKED));
+    }
 
     /** The next step; empty if none is due or the output is in Rondo's store. */
     static Optional<OutputAction> next(Job job, int output) {
@@ -15,12 +35,41 @@ final class OutputActionPlanner {
         }
         OutputStep at = job.commitment().outputs().get(output);
         return switch (job.state()) {
-            case RESERVING -> step(at == OutputStep.NONE, OutputAction.RESERVE);
+            case RESERVING ->
+                step(
+                        at == OutputStep.NONE && (!job.isSink(output) || job.store() != OutputStep.NONE),
+                        OutputAction.RESERVE);
             case PREPARING -> step(at == OutputStep.RESERVED, OutputAction.PREPARE);
             case COMMITTING -> committing(job, at);
-            case ABORTING -> step(job.aborted() && at != OutputStep.CLEANED, OutputAction.CLEAN);
+            case ABORTING ->
+                step(job.aborted() && at != OutputStep.CLEANED && !isUntouchedSink(job, output), OutputAction.CLEAN);
             default -> Optional.empty();
         };
+    }
+
+    /** The outputs that go to sinks and are not cleaned yet. */
+    static IntStream sinksToClean(Job job) {
+        List<OutputStep> steps = job.commitment().outputs();
+        return IntStream.range(0, steps.size())
+                .filter(output -> job.isSink(output) && steps.get(output) != OutputStep.CLEANED);
+    }
+
+    /** Whether no committer of the sink was ever called. */
+    static boolean isUntouchedSink(Job job, int output) {
+        return job.isSink(output)
+                && job.outputTasks()
+                                .at(Job.outputTask(output, OutputAction.RESERVE))
+                                .tried()
+                        == 0;
+    }
+
+    /** Such a sink may hold locks in another system, so the job waits until that can be reached. */
+    static boolean cleansReservedSink(Job job, AttemptId id) {
+        int output = Job.outputOf(id.task());
+        return id.kind() == StageKind.OUTPUT
+                && Job.actionOf(id.task()) == OutputAction.CLEAN
+                && job.isSink(output)
+                && job.commitment().outputs().get(output) != OutputStep.NONE;
     }
 
     private static Optional<OutputAction> committing(Job job, OutputStep at) {

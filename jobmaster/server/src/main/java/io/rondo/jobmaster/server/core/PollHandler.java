@@ -78,12 +78,16 @@ final class PollHandler {
         return Results.changed(records, new Work(epoch, more, start, toCancel(poll), over(poll), take, left));
     }
 
-    private static WorkerProtocol.Assignment assignment(AttemptId id) {
+    private WorkerProtocol.Assignment assignment(AttemptId id) {
         return switch (id.kind()) {
             case MAP -> new WorkerProtocol.Assignment.RunMap(id);
             case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id);
             case OUTPUT ->
-                new WorkerProtocol.Assignment.RunOutput(id, Job.outputOf(id.task()), Job.actionOf(id.task()));
+                new WorkerProtocol.Assignment.RunOutput(
+                        id,
+                        Job.outputOf(id.task()),
+                        Job.actionOf(id.task()),
+                        state.job(id.job()).commitment().committed(Job.outputOf(id.task())));
         };
     }
 

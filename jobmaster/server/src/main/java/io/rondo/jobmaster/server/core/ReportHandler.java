@@ -21,6 +21,7 @@ import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -97,9 +98,11 @@ final class ReportHandler {
         } else if (report instanceof Report.Planned planned) {
             records.add(new JobRecord.Planned(id, planned.choice(), now));
             cancelOthers(task, id);
-        } else if (report instanceof Report.OutputDone) {
-            records.add(new OutputStepDone(
-                    id.job(), Job.outputOf(id.task()), OutputStep.after(Job.actionOf(id.task())), now));
+        } else if (report instanceof Report.OutputDone done) {
+            OutputStep step = OutputStep.after(Job.actionOf(id.task()));
+            Optional<String> receipt =
+                    Optional.ofNullable(done.receipt()).filter(text -> step == OutputStep.PREPARED && !text.isEmpty());
+            records.add(new OutputStepDone(id.job(), Job.outputOf(id.task()), step, now, receipt));
         } else if (report instanceof Report.Failed failed) {
             failed(job, task, failed);
         }
@@ -156,7 +159,7 @@ final class ReportHandler {
 
     private void failed(Job job, Task task, Report.Failed failed) {
         String message = TextLimits.shortened(failed.message());
-        Verdict verdict = verdict(task, failed, message);
+        Verdict verdict = verdict(job, task, failed, message);
         AttemptEnd end = verdict == Verdict.RETRY_UNCOUNTED ? AttemptEnd.LOST : AttemptEnd.FAILED;
         records.add(new AttemptEnded(failed.attempt(), end, message, now, failed.kind()));
         switch (verdict) {
@@ -165,7 +168,8 @@ final class ReportHandler {
                     abort(job, failure(failed));
                 }
             }
-            case RETRY_FOREVER -> records.add(new Noted(job.id(), "Committed, but publication is blocked: " + message));
+            case RETRY_FOREVER ->
+                records.add(new Noted(job.id(), OutputActionPlanner.blocked(failed.attempt()) + message));
             case SKIP -> {
                 records.add(new Noted(job.id(), "Something was left behind: " + message));
                 records.add(new OutputStepDone(
@@ -175,7 +179,10 @@ final class ReportHandler {
         }
     }
 
-    private Verdict verdict(Task task, Report.Failed failed, String message) {
+    private Verdict verdict(Job job, Task task, Report.Failed failed, String message) {
+        if (failed.kind() != ErrorKind.USER && OutputActionPlanner.cleansReservedSink(job, failed.attempt())) {
+            return Verdict.RETRY_FOREVER;
+        }
         int same = (int) task.attempts().stream()
                 .filter(attempt -> attempt.message().equals(message))
                 .count();

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import java.util.Set;
@@ -42,7 +43,9 @@ record RetryPolicy(int maxAttempts) {
         if (UNCOUNTED_CODES.contains(code)) {
             return Verdict.RETRY_UNCOUNTED;
         }
-        return isPermanent(kind, failuresBefore, sameBefore) ? Verdict.FAIL_JOB : Verdict.RETRY;
+        return ErrorCode.CONNECTOR_REFUSED.text().equals(code) || isPermanent(kind, failuresBefore, sameBefore)
+                ? Verdict.FAIL_JOB
+                : Verdict.RETRY;
     }
 
     /** The verdict on failed commit work. What is decided must be published, and leftovers must not fail a job. */

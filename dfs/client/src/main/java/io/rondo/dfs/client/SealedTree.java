@@ -1,0 +1,71 @@
+package io.rondo.dfs.client;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.dfs.model.SealedFile;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The content of a sealed directory. Its manifest lists only files, by relative paths; the directories within it are those
+ * that these paths go through. The empty path is the sealed directory itself. Immutable.
+ */
+final class SealedTree {
+    /** The character after the slash, so that a directory's path with it is greater than all paths below the directory. */
+    private static final char AFTER_SLASH = '/' + 1;
+
+    private final NavigableMap<String, SealedFile> files = new TreeMap<>();
+
+    SealedTree(List<SealedFile> manifest) {
+        manifest.forEach(file -> files.putIfAbsent(file.name(), file));
+    }
+
+    Optional<SealedFile> file(String path) {
+        return Optional.ofNullable(files.get(path));
+    }
+
+    boolean isDirectory(String path) {
+        return path.isEmpty() || !below(path).isEmpty();
+    }
+
+    private SortedMap<String, SealedFile> below(String directory) {
+        return directory.isEmpty() ? files : files.subMap(directory + '/', directory + AFTER_SLASH);
+    }
+
+    /** The paths of a directory's files and directories, sorted. */
+    List<String> children(String directory) {
+        return below(directory).keySet().stream()
+                .map(path -> {
+                    int end = path.indexOf('/', directory.length() + 1);
+                    return end < 0 ? path : path.substring(0, end);
+                })
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The file of this path, or all files below it. */
+    Collection<SealedFile> filesAt(String path) {
+        return files.containsKey(path) ? List.of(files.get(path)) : below(path).values();
+    }
+
+    /** The number of directories at and below a path. */
+    long directoriesAt(String path) {
+        return isDirectory(path)
+                ? 1 + children(path).stream().mapToLong(this::directoriesAt).sum()
+                : 0;
+    }
+
+    void requireNoFileAsDirectory() {
+        for (String path : files.keySet()) {
+            if (isDirectory(path)) {
+                throw RondoException.user(
+                        ErrorCode.BAD_PATH, "A job cannot write both a file and a directory " + path + ".");
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.rondo.plan.io;
+
+import io.rondo.api.io.OutputFile;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** What an engine gives the {@link TaskOutputs} of one attempt. */
+public interface OutputHost {
+    /** As {@link io.rondo.api.io.Attempt#job}. */
+    String job();
+
+    /** As {@link io.rondo.api.io.Attempt#number}. */
+    int attempt();
+
+    /** The value of {@code rondo.output-compression}. */
+    String compression();
+
+    /**
+     * Creates a file that is private to the attempt. It may be closed more than once.
+     *
+     * @param path where it is published within the output, such as {@code country=NL/part-r-00003.csv}; a path, not a URI
+     */
+    OutputFile create(int output, String path) throws IOException;
+
+    /** An existing directory for temporary files. */
+    Path scratch() throws IOException;
+
+    /** Called now and then while held records are written. Throws if the attempt is to stop. */
+    default void progress() {}
+}

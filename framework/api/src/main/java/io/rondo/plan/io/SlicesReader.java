@@ -1,0 +1,89 @@
+package io.rondo.plan.io;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.RecordReader;
+import io.rondo.plan.InputSplit;
+import java.io.IOException;
+import java.util.Iterator;
+
+/** Reads slices of files one after the other. */
+final class SlicesReader implements SplitReader {
+    private final InputFormat<?, ?> format;
+    private final Iterator<FileSlice> slices;
+    private final long length;
+    private final Opener files;
+    private long bytesBefore;
+    private FileSlice slice;
+    private InputFile file;
+    /** Null before the first slice and after the last. */
+    private RecordReader<?, ?> reader;
+
+    SlicesReader(InputFormat<?, ?> format, InputSplit split, Opener files) {
+        this.format = format;
+        this.slices = split.slices().iterator();
+        this.length = split.length();
+        this.files = files;
+    }
+
+    @Override
+    public boolean next() throws Exception {
+        return reader != null && reader.next() || nextInLaterSlice();
+    }
+
+    private boolean nextInLaterSlice() throws Exception {
+        do {
+            bytesBefore += reader == null ? 0 : slice.length();
+            close();
+            if (!slices.hasNext()) {
+                return false;
+            }
+            slice = slices.next();
+            file = files.open(slice);
+            reader = format.open(file, slice);
+        } while (!reader.next());
+        return true;
+    }
+
+    @Override
+    public Object key() {
+        return reader.key();
+    }
+
+    @Override
+    public Object value() {
+        return reader.value();
+    }
+
+    @Override
+    public long offset() {
+        return reader.offset();
+    }
+
+    @Override
+    public String input() {
+        return slice == null ? "" : slice.uri();
+    }
+
+    @Override
+    public long bytesRead() {
+        return bytesBefore + (reader == null ? 0 : Math.max(0, reader.offset() - slice.start()));
+    }
+
+    @Override
+    public double fraction() {
+        return (double) bytesRead() / Math.max(1, length);
+    }
+
+    @Override
+    public void close() throws IOException {
+        InputFile lastFile = file;
+        RecordReader<?, ?> lastReader = reader;
+        try (lastFile;
+                lastReader) {
+            file = null;
+            reader = null;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.rondo.plan.io;
+
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Source;
+import io.rondo.api.io.Split;
+import io.rondo.plan.EncodedSplit;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. */
+final class SourceReader implements SplitReader {
+    private static final int MAX_NAME = 500;
+
+    private final Source<?, ?, Split> source;
+    private final Optional<EncodedSplit> encoded;
+    private String name;
+    private RecordReader<?, ?> reader;
+    private long index = -1;
+
+    /** @param encoded empty if the source has no splits */
+    @SuppressWarnings("unchecked")
+    SourceReader(Source<?, ?, ?> source, Optional<EncodedSplit> encoded) {
+        this.source = (Source<?, ?, Split>) source;
+        this.encoded = encoded;
+        this.name = source.name();
+    }
+
+    @Override
+    public boolean next() {
+        if (encoded.isEmpty()) {
+            return false;
+        }
+        try {
+            if (reader == null) {
+                Split split = SourceSplits.decode(encoded.get(), source);
+                String text = split.toString();
+                name += text.length() > MAX_NAME ? "" : ", split " + text;
+                reader = source.open(split);
+            }
+            index++;
+            return reader.next();
+        } catch (Exception e) {
+            throw new ConnectorFailure(name, e);
+        }
+    }
+
+    @Override
+    public Object key() {
+        return reader.key();
+    }
+
+    @Override
+    public Object value() {
+        return reader.value();
+    }
+
+    @Override
+    public long offset() {
+        long own = reader.offset();
+        return own < 0 ? index : own;
+    }
+
+    @Override
+    public String input() {
+        return name;
+    }
+
+    @Override
+    public long bytesRead() {
+        return 0;
+    }
+
+    @Override
+    public double fraction() {
+        return reader.fraction();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (reader != null) {
+            reader.close();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.rondo.plan.io;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.api.io.RecordReader;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.JobPlan;
+import java.io.IOException;
+
+/** The records of a map task. It opens nothing before the first call of {@link #next}. For one thread. */
+public interface SplitReader extends RecordReader<Object, Object> {
+    /** Opens files in the engine's storage. */
+    @FunctionalInterface
+    interface Opener {
+        InputFile open(FileSlice slice) throws IOException;
+    }
+
+    /** Reads a split of one of a plan's inputs. What a source throws comes as a {@link ConnectorFailure}. */
+    static SplitReader of(JobPlan plan, InputSplit split, Opener files) {
+        return of(plan.inputs().get(split.input()), split, files);
+    }
+
+    /** The same for an input that stands in for the plan's. */
+    static SplitReader of(InputPlan<?, ?> input, InputSplit split, Opener files) {
+        return input.files().isPresent()
+                ? new SlicesReader(input.files().get().format(), split, files)
+                : new SourceReader(input.source().orElseThrow(), split.ofSource());
+    }
+
+    /** The URI of the current file, or the names of source and split. */
+    String input();
+
+    /** The bytes of files that have been read. */
+    long bytesRead();
+}

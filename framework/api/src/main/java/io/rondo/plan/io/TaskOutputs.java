@@ -1,0 +1,194 @@
+package io.rondo.plan.io;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.OutputFile;
+import io.rondo.api.io.OutputFormat;
+import io.rondo.api.io.RecordWriter;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Writes the records of one attempt to part files and sinks. An engine asks for emitters, calls {@link #prepare} after the last
+ * record, and closes it in any case. What a sink throws comes as a {@link ConnectorFailure}. For one thread.
+ */
+public final class TaskOutputs implements Closeable {
+    private final StageGraph graph;
+    private final Stage stage;
+    private final int task;
+    private final OutputHost host;
+    private final OpenOutput[] open;
+    private final Map<Integer, String> receipts = new TreeMap<>();
+    /** Open files and writers, the last first. A writer may hold memory outside the heap, so all are closed. */
+    private final Deque<Closeable> resources = new ArrayDeque<>();
+
+    /** @param end makes what was emitted durable */
+    private record OpenOutput(Emitter<Object, Object> emitter, Closeable end) {}
+
+    private record Part(RecordWriter<Object, Object> writer, OutputFile file) {}
+
+    public TaskOutputs(StageGraph graph, Stage stage, int task, OutputHost host) {
+        this.graph = graph;
+        this.stage = stage;
+        this.task = task;
+        this.host = host;
+        this.open = new OpenOutput[graph.plan().outputs().size()];
+    }
+
+    /** Opens an output at once, so that an attempt without records leaves an empty file, unless it writes to directories. */
+    @SuppressWarnings("unchecked")
+    public Emitter<Object, Object> open(int output) throws IOException {
+        if (open[output] == null) {
+            OutputPlan<Object, Object> plan =
+                    (OutputPlan<Object, Object>) graph.plan().outputs().get(output);
+            if (plan.sink().isPresent()) {
+                open[output] = toSink(output, plan);
+            } else {
+                open[output] = plan.directory().isPresent() ? toDirectories(output, plan) : toFile(output, plan);
+            }
+        }
+        return open[output].emitter;
+    }
+
+    /**
+     * The emitter of a named output, which is opened at its first record.
+     *
+     * @throws IllegalArgumentException if the plan has none of this name
+     */
+    public <K, V> Emitter<K, V> named(String name) {
+        List<OutputPlan<?, ?>> plans = graph.plan().outputs();
+        int output = IntStream.range(0, plans.size())
+                .filter(i -> plans.get(i).name().equals(name) && !plans.get(i).main())
+                .findFirst()
+                .orElseThrow(() -> OutputPlan.unknown(name));
+        return (key, value) -> {
+            try {
+                open(output).emit(key, value);
+            } catch (IOException e) {
+                throw unwritable(plans.get(output), e);
+            }
+        };
+    }
+
+    private OpenOutput toFile(int output, OutputPlan<Object, Object> plan) throws IOException {
+        Part part = part(output, plan, "");
+        RecordWriter<Object, Object> writer = part.writer;
+        return new OpenOutput(
+                (key, value) -> {
+                    try {
+                        writer.write(key, value);
+                    } catch (IOException e) {
+                        throw unwritable(plan, e);
+                    }
+                },
+                () -> release(part.writer, part.file));
+    }
+
+    private OpenOutput toDirectories(int output, OutputPlan<Object, Object> plan) throws IOException {
+        Function1<Object, String> names = plan.directory().orElseThrow();
+        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch()));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                buffer.add(directory(names, value), key, value);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        };
+        return new OpenOutput(emitter, () -> {
+            for (DirectoryBuffer.Directory directory : buffer.directories()) {
+                Part part = part(output, plan, directory.path() + "/");
+                directory.copyTo(part.writer, host::progress);
+                release(part.writer, part.file);
+            }
+            release(buffer);
+        });
+    }
+
+    private static String directory(Function1<Object, String> names, Object value) {
+        try {
+            return names.apply(value);
+        } catch (Exception e) {
+            throw new IllegalArgumentException("The function that names the record's directory has failed: " + e, e);
+        }
+    }
+
+    private Part part(int output, OutputPlan<Object, Object> plan, String prefix) throws IOException {
+        OutputFormat<Object, Object> format =
+                CompressedOutput.bySetting(plan.files().orElseThrow().format(), host.compression());
+        OutputFile file = held(host.create(output, prefix + graph.partName(stage, task, output) + format.suffix()));
+        return new Part(held(format.open(file)), file);
+    }
+
+    private OpenOutput toSink(int output, OutputPlan<Object, Object> plan) {
+        Sink<Object, Object> sink = plan.sink().orElseThrow();
+        Attempt attempt = new Attempt(
+                host.job(),
+                graph.writer(stage, task, output),
+                host.attempt(),
+                plan.types().valueClass());
+        SinkWriter<Object, Object> writer = ConnectorFailure.calling(sink.name(), () -> held(sink.open(attempt)));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                writer.write(key, value);
+            } catch (Exception e) {
+                throw new ConnectorFailure(sink.name(), e);
+            }
+        };
+        return new OpenOutput(emitter, () -> {
+            receipts.put(output, ConnectorFailure.calling(sink.name(), () -> Participant.checked(writer.prepare())));
+            release(writer);
+        });
+    }
+
+    private static UncheckedIOException unwritable(OutputPlan<?, ?> plan, IOException e) {
+        return new UncheckedIOException(
+                "the output " + (plan.main() ? "" : plan.name() + " ") + "cannot be written: " + e.getMessage(), e);
+    }
+
+    private <T extends Closeable> T held(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private void release(Closeable... finished) throws IOException {
+        for (Closeable resource : finished) {
+            resources.remove(resource);
+            resource.close();
+        }
+    }
+
+    /** Closes all files, and has the sinks' writers prepare. Returns their receipts by output. */
+    public Map<Integer, String> prepare() throws IOException {
+        for (OpenOutput output : open) {
+            if (output != null) {
+                output.end.close();
+            }
+        }
+        return receipts;
+    }
+
+    /** Closes all that was not prepared, even if some of it fails to close. */
+    @Override
+    public void close() throws IOException {
+        Closeable first = resources.pollLast();
+        try (first) {
+            if (first != null) {
+                close();
+            }
+        }
+    }
+}
