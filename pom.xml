@@ -24,6 +24,7 @@
     <module>framework/kryo</module>
     <module>framework/compression</module>
     <module>framework/formats</module>
+    <module>framework/jdbc</module>
     <module>framework/base</module>
     <module>framework/authority</module>
     <module>framework/command</module>
@@ -69,6 +70,7 @@
     <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <grpc.version>1.82.4</grpc.version>
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
@@ -112,6 +114,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -244,6 +251,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.avro</groupId>

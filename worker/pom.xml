@@ -51,6 +51,10 @@
       <artifactId>rondo-formats</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
     </dependency>

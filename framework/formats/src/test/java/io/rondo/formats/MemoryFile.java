@@ -1,6 +1,5 @@
 package io.rondo.formats;
 
-import io.rondo.api.io.RecordReader;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
+import io.rondo.api.io.RecordReader;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -145,7 +145,7 @@ final class JobJson {
         JobSubmission submission = details.submission();
         Map<String, Object> fields = fields(details.status(), submission.outputs());
         fields.put("program", submission.code().programClass());
-        fields.put("arguments", submission.code().arguments());
+        fields.put("arguments", submission.code().shownArguments());
         fields.put("attempts", details.attempts().stream().map(JobJson::attempt).toList());
         fields.put("moreAttempts", details.unnamed());
         return Json.of(fields);

@@ -125,7 +125,7 @@ final class JobReport {
             text.append("\nfinished:  ").append(time(status.finished()));
         }
         text.append("\nprogram:   ").append(details.submission().code().programClass());
-        text.append(' ').append(String.join(" ", details.submission().code().arguments()));
+        text.append(' ').append(String.join(" ", details.submission().code().shownArguments()));
         details.submission()
                 .outputs()
                 .forEach(output -> text.append("\noutput:    ").append(output.place()));

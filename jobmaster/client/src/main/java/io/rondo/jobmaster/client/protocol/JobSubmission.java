@@ -119,7 +119,15 @@ public record JobSubmission(
     }
 
     /** The program's class, arguments and content-addressed jars. */
-    public record ProgramCode(String programClass, List<String> arguments, List<Artifact> jars) {}
+    public record ProgramCode(String programClass, List<String> arguments, List<Artifact> jars) {
+        /** The arguments for people to read: without the passwords of URLs, and of words like {@code password=…}. */
+        public List<String> shownArguments() {
+            return arguments.stream()
+                    .map(word -> word.replaceAll("(?is)(password=|pwd=).*", "$1***")
+                            .replaceAll("(://[^/:@]*:|^jdbc:oracle:\\w+:\\w+/)[^/]*@", "$1***@"))
+                    .toList();
+        }
+    }
 
     /**
      * A jar or side file: {@code kind} is jar, lib or file; {@code uri} is in the store or, for a job in this process,

@@ -23,6 +23,7 @@ public final class JobClassLoader extends URLClassLoader {
             "io.rondo.plan.",
             "io.rondo.client.",
             "io.rondo.formats.",
+            "io.rondo.jdbc.",
             "io.rondo.kryo.",
             "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";

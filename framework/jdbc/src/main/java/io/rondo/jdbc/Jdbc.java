@@ -1,0 +1,67 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.Source;
+import java.util.concurrent.Callable;
+
+/**
+ * A database whose tables a job reads and writes as records. Components are matched with columns by name, as in files; case and
+ * underscores are ignored. The job brings the driver: {@code bin/submit --libjars postgresql.jar}. Immutable.
+ *
+ * <pre>{@code
+ * Jdbc shop = Jdbc.database("jdbc:postgresql://db/shop?user=etl");
+ * plan.read(shop.rows("orders", "id", Order.class)).map(Sale::of).write(shop.table("sales", Sale.class));
+ * }</pre>
+ *
+ * <p>Names of tables and keys are SQL, and go into statements as they are. They must not come from untrusted input.
+ */
+public final class Jdbc {
+    private final Database database;
+
+    private Jdbc(Database database) {
+        this.database = database;
+    }
+
+    /**
+     * Connects to nothing yet.
+     *
+     * @param url a JDBC URL; its parameters appear in no name or message
+     * @throws IllegalPlan if it is none
+     */
+    public static Jdbc database(String url) {
+        JdbcUrl parsed = new JdbcUrl(url);
+        return new Jdbc(new Database(parsed, parsed::password));
+    }
+
+    /** The same database with a password that is fetched for each connection, and so is not stored with the job's arguments. */
+    public Jdbc password(Callable<String> password) {
+        return new Jdbc(new Database(database.url(), password));
+    }
+
+    /**
+     * Reads a table in ranges of its key that have equally many rows. Each task reads in a transaction of its own, so the rows should
+     * not change while the job runs. Rows with greater keys may be added; they are not read.
+     *
+     * @param table a table, a view, or a query in parentheses with an alias
+     * @param key a column of whole numbers, unique and never null, best with an index; it gives the records' keys
+     * @throws IllegalPlan if a component cannot be a column
+     */
+    public <R extends Record> Source<Long, R, ?> rows(String table, String key, Class<R> type) {
+        return new TableSource<>(database, new Table<>(table, type), key);
+    }
+
+    /**
+     * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job adds through one
+     * URL appear in one transaction, table after table in the order of the program, if and only if the job commits.
+     *
+     * @throws IllegalPlan if a component cannot be a column, or the database is not PostgreSQL
+     */
+    public <R extends Record> Sink<Object, R> table(String table, Class<R> type) {
+        if (!database.url().isPostgres()) {
+            throw new IllegalPlan("Jdbc writes only to PostgreSQL, not to " + database.url()
+                    + ". Write files, or a Sink of your own.");
+        }
+        return new TableSink<>(database, new Table<>(table, type));
+    }
+}

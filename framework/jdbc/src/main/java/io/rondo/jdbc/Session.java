@@ -1,0 +1,98 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import java.io.Closeable;
+import java.io.IOException;
+import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/** Runs statements on a connection. Errors that no retry can mend are thrown as an {@link IllegalPlan}. */
+record Session(Connection connection) implements Closeable {
+    /** The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights and triggers. */
+    private static final Pattern LASTING = Pattern.compile("(0A|22|23|28|3D|3F|42|44|P0)...");
+
+    /** Reads the current row of a result. */
+    interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** Returns the exception for the caller to throw, or throws a refusal in its place. */
+    static SQLException unlessLasting(SQLException e) {
+        // The exception of a batch quotes all of its rows.
+        SQLException first =
+                e instanceof BatchUpdateException && e.getNextException() != null ? e.getNextException() : e;
+        if (LASTING.matcher(String.valueOf(first.getSQLState())).matches()) {
+            throw new IllegalPlan(first.getMessage(), first);
+        }
+        return first;
+    }
+
+    /** Returns the number of changed rows. */
+    long execute(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            statement.execute();
+            return statement.getLargeUpdateCount();
+        } catch (SQLException e) {
+            throw unlessLasting(e);
+        }
+    }
+
+    <T> List<T> query(RowReader<T> reader, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            List<T> all = new ArrayList<>();
+            for (ResultSet rows = statement.executeQuery(); rows.next(); ) {
+                all.add(reader.read(rows));
+            }
+            return all;
+        } catch (SQLException e) {
+            throw unlessLasting(e);
+        }
+    }
+
+    /** The first column of each row. */
+    List<String> texts(String sql, Object... parameters) throws SQLException {
+        return query(row -> row.getString(1), sql, parameters);
+    }
+
+    private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
+    }
+
+    /** Names this session of PostgreSQL, so that a later committer can end it. Its commits are durable whatever the server's default is. */
+    void beginWriting(String name) throws SQLException {
+        execute("SELECT set_config('application_name', ?, false), set_config('TimeZone', 'UTC', false)", name);
+        execute(
+                "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'");
+    }
+
+    /** Makes the object that will close this session, and closes it if that fails. */
+    <T> T handTo(Callable<T> owner) throws Exception {
+        try {
+            return owner.call();
+        } catch (Exception e) {
+            try (this) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            throw new IOException(e);
+        }
+    }
+}
