@@ -48,7 +48,9 @@ record FaultCase(
         STORE,
         FILE,
         HDFS,
-        ALL
+        ALL,
+        /** The store, a local directory, and two tables of PostgreSQL. */
+        DATABASE
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rondo.tests.faults;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.tests.faults.FaultCase.Outputs;
 import io.rondo.tests.faults.FaultRun.Result;
+import io.rondo.tests.jdbc.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,9 @@ final class FaultMatrix implements AutoCloseable {
                     cluster = parts.add(new FaultCluster(Files.createDirectories(own.resolve("from-" + next))));
                     site = TrialDirectories.prepare(
                             cluster, own.resolve("files"), hdfs == null ? null : hdfs.getFileSystem());
+                }
+                if (one.outputs() == Outputs.DATABASE && site.database() == null) {
+                    site = site.with(parts.add(new Postgres()));
                 }
                 results[next] = new FaultRun(cluster, one, site, "case-" + next).run();
             } catch (Exception | AssertionError e) {

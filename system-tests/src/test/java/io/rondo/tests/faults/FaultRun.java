@@ -141,8 +141,14 @@ final class FaultRun {
     static Optional<RpcMethod<?, ?>> methodAt(FaultPoint point) {
         return switch (point) {
             case CLIENT_SUBMITTING -> Optional.of(ClientProtocol.SUBMIT);
-            case ATTEMPT_DESCRIBED, OUTPUT_READY, OUTPUT_PUBLISHED, OUTPUT_CLEANED ->
-                Optional.of(WorkerProtocol.REPORT);
+            case ATTEMPT_DESCRIBED,
+                    OUTPUT_READY,
+                    OUTPUT_PUBLISHED,
+                    OUTPUT_CLEANED,
+                    SINK_RESERVED,
+                    SINK_PREPARED,
+                    SINK_PUBLISHED,
+                    SINK_CLEANED -> Optional.of(WorkerProtocol.REPORT);
             case STORE_RESERVING, STORE_OUTPUT_PREPARED, STORE_PUBLISHING, STORE_FINISHING ->
                 Optional.of(NamespaceProtocol.CALL);
             default -> Optional.empty();

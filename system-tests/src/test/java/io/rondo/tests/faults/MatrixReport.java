@@ -59,7 +59,7 @@ final class MatrixReport {
         return text.toString();
     }
 
-    private static String count(List<Result> results, MatrixRow row, FaultCase.Fault fault) {
+    static String count(List<Result> results, MatrixRow row, FaultCase.Fault fault) {
         List<Result> of = results.stream()
                 .filter(result ->
                         result.what().row().equals(row.id()) && result.what().fault() == fault)

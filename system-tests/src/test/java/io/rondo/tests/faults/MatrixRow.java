@@ -72,7 +72,15 @@ record MatrixRow(String id, String where, String outcome, List<Spot> spots, List
                 || FaultRun.methodAt(point).isPresent()) {
             faults.add(Fault.LOST_REPLY);
         }
-        return new Spot(point, kind, 1, Victim.ITSELF, faults, List.of(Outputs.values()), false, false);
+        return new Spot(
+                point,
+                kind,
+                1,
+                Victim.ITSELF,
+                faults,
+                List.of(Outputs.STORE, Outputs.FILE, Outputs.HDFS, Outputs.ALL),
+                false,
+                false);
     }
 
     MatrixRow tried(Spot... places) {

@@ -1,5 +1,6 @@
 package io.rondo.tests.faults;
 
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -42,6 +43,7 @@ final class Trial implements AutoCloseable {
     private final boolean staged;
     private final List<JobOutput> outputs;
     private final OutputWatch watch;
+    private final Closer closer = new Closer();
     final JobSubmission submission;
 
     /** @param site the directories and the content of the input */
@@ -56,7 +58,10 @@ final class Trial implements AutoCloseable {
         this.outputs = (staged ? Stream.of(name + "-middle", name) : Stream.of(name))
                 .flatMap(one -> outputs(site, one, where).stream())
                 .toList();
-        this.submission = prepare(failing ? "rondo:/in/bad" : "rondo:/in/good");
+        Class<?> toFiles = staged ? StagedCountJob.class : CountJob.class;
+        this.submission = prepare(
+                where == Outputs.DATABASE ? CountToTables.class : toFiles,
+                failing ? "rondo:/in/bad" : "rondo:/in/good");
         this.watch = new OutputWatch(outputs, OutputWatch.table(site.expected(), PARTS), POLL_MILLIS);
     }
 
@@ -67,16 +72,20 @@ final class Trial implements AutoCloseable {
         return switch (where) {
             case STORE -> List.of(store);
             case FILE -> List.of(file);
+            case DATABASE -> {
+                String url = site.database().newSchema(name.replace('-', '_'));
+                CountTables.create(url);
+                yield List.of(store, file, closer.add(CountTables.open(url)));
+            }
             case HDFS -> List.of(new JobOutput.InHdfs(site.hdfs(), "/" + name + "/out"));
             case ALL -> List.of(store, file, new JobOutput.InHdfs(site.hdfs(), "/" + name + "/out"));
         };
     }
 
-    private JobSubmission prepare(String input) {
+    private JobSubmission prepare(Class<?> job, String input) {
         List<String> arguments = new ArrayList<>(List.of(input));
         outputs.forEach(output -> arguments.add(output.uri()));
-        try (LoadedProgram program =
-                LoadedProgram.load(List.of(), (staged ? StagedCountJob.class : CountJob.class).getName())) {
+        try (LoadedProgram program = LoadedProgram.load(List.of(), job.getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
                     .prepare(new JobPreparation.Request(
                             program,
@@ -203,5 +212,6 @@ final class Trial implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        closer.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.tests.faults;
 
 import io.rondo.dfs.client.FileStore;
+import io.rondo.tests.jdbc.Postgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,8 +14,9 @@ import org.apache.hadoop.fs.FileSystem;
  *
  * @param hdfs null if it is not needed
  * @param expected the number of each word in the input
+ * @param database null if it is not needed
  */
-record TrialDirectories(Path directory, FileSystem hdfs, Map<String, Long> expected) {
+record TrialDirectories(Path directory, FileSystem hdfs, Map<String, Long> expected, Postgres database) {
     static final int WORDS = 400;
     private static final int DIFFERENT = 20;
 
@@ -29,7 +31,11 @@ record TrialDirectories(Path directory, FileSystem hdfs, Map<String, Long> expec
         }
         put(cluster.store, "/in/good", words.toString());
         put(cluster.store, "/in/bad", words + "fail\n");
-        return new TrialDirectories(directory, hdfs, expected);
+        return new TrialDirectories(directory, hdfs, expected, null);
+    }
+
+    TrialDirectories with(Postgres server) {
+        return new TrialDirectories(directory, hdfs, expected, server);
     }
 
     private static void put(FileStore store, String path, String content) throws IOException {

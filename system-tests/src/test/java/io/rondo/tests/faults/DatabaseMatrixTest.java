@@ -1,0 +1,168 @@
+package io.rondo.tests.faults;
+
+import static io.rondo.base.fault.FaultPoint.ATTEMPT_DESCRIBED;
+import static io.rondo.base.fault.FaultPoint.ATTEMPT_SEALED;
+import static io.rondo.base.fault.FaultPoint.ATTEMPT_WRITING;
+import static io.rondo.base.fault.FaultPoint.DECISION_WRITING;
+import static io.rondo.base.fault.FaultPoint.DECISION_WRITTEN;
+import static io.rondo.base.fault.FaultPoint.OUTPUT_PUBLISHED;
+import static io.rondo.base.fault.FaultPoint.OUTPUT_PUBLISHING;
+import static io.rondo.base.fault.FaultPoint.OUTPUT_READY;
+import static io.rondo.base.fault.FaultPoint.SINK_CLEANED;
+import static io.rondo.base.fault.FaultPoint.SINK_CLEANING;
+import static io.rondo.base.fault.FaultPoint.SINK_PREPARED;
+import static io.rondo.base.fault.FaultPoint.SINK_PREPARING;
+import static io.rondo.base.fault.FaultPoint.SINK_PUBLISHED;
+import static io.rondo.base.fault.FaultPoint.SINK_PUBLISHING;
+import static io.rondo.base.fault.FaultPoint.SINK_RESERVED;
+import static io.rondo.base.fault.FaultPoint.SINK_RESERVING;
+import static io.rondo.base.fault.FaultPoint.STORE_FINISHING;
+import static io.rondo.base.fault.FaultPoint.STORE_OUTPUT_PREPARED;
+import static io.rondo.base.fault.FaultPoint.STORE_PUBLISHED;
+import static io.rondo.base.fault.FaultPoint.STORE_PUBLISHING;
+import static io.rondo.base.fault.FaultPoint.STORE_RESERVED;
+import static io.rondo.tests.faults.Daemon.Kind.MASTER;
+import static io.rondo.tests.faults.Daemon.Kind.NODE;
+import static io.rondo.tests.faults.Daemon.Kind.WORKER;
+import static io.rondo.tests.faults.MatrixRow.at;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.base.fault.FaultPoint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The crash points of the commit, for a job with files in the store, files on {@code file:} and rows in PostgreSQL. Cases run and
+ * are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row.
+ */
+class DatabaseMatrixTest {
+    private static final String ROW = System.getProperty("rondo.row", "");
+
+    private static final List<MatrixRow> ROWS = List.of(
+            row(
+                    "X1",
+                    "the reservation",
+                    "a late one leaves no staging table",
+                    at(MASTER, STORE_RESERVED),
+                    at(WORKER, SINK_RESERVING),
+                    at(WORKER, SINK_RESERVED),
+                    master(SINK_RESERVED)),
+            row(
+                    "X2",
+                    "a task stages its rows, or loses its map output afterwards",
+                    "only the chosen attempt's rows count",
+                    at(WORKER, ATTEMPT_WRITING),
+                    at(WORKER, ATTEMPT_SEALED),
+                    at(WORKER, ATTEMPT_DESCRIBED),
+                    at(WORKER, ATTEMPT_WRITING).number(3)),
+            row(
+                    "X3",
+                    "the votes",
+                    "one prepared transaction stays, that of the latest call",
+                    at(WORKER, SINK_PREPARING),
+                    at(WORKER, SINK_PREPARED),
+                    master(SINK_PREPARED),
+                    at(WORKER, OUTPUT_READY),
+                    at(MASTER, STORE_OUTPUT_PREPARED)),
+            row(
+                    "X4",
+                    "the decision",
+                    "the next leader has the receipt, and commits",
+                    at(MASTER, STORE_PUBLISHING),
+                    at(NODE, DECISION_WRITING),
+                    at(NODE, DECISION_WRITTEN),
+                    at(MASTER, STORE_PUBLISHED)),
+            row(
+                    "X5",
+                    "some outputs are published, others are not",
+                    "in the end all of them, and the rows once",
+                    at(WORKER, SINK_PUBLISHING),
+                    master(SINK_PUBLISHING),
+                    at(WORKER, SINK_PUBLISHED),
+                    master(SINK_PUBLISHED),
+                    at(WORKER, OUTPUT_PUBLISHING),
+                    at(WORKER, OUTPUT_PUBLISHED)),
+            row(
+                    "X6",
+                    "the cleaning",
+                    "goes on; the rows stay",
+                    at(WORKER, SINK_CLEANING),
+                    at(WORKER, SINK_CLEANED),
+                    master(SINK_CLEANING),
+                    at(MASTER, STORE_FINISHING)),
+            row(
+                    "X7",
+                    "an abort",
+                    "no row, no file, nothing left",
+                    at(MASTER, DECISION_WRITING).ofAFailingJob(),
+                    at(MASTER, DECISION_WRITTEN).ofAFailingJob(),
+                    at(WORKER, SINK_CLEANING).ofAFailingJob(),
+                    at(WORKER, SINK_CLEANED).ofAFailingJob()));
+
+    @TempDir
+    Path directory;
+
+    private static MatrixRow row(String id, String where, String outcome, MatrixRow.Spot... spots) {
+        return MatrixRow.row(id, where, outcome)
+                .tried(Stream.of(spots)
+                        .map(spot -> spot.in(FaultCase.Outputs.DATABASE))
+                        .toArray(MatrixRow.Spot[]::new));
+    }
+
+    /** The leading master is struck when a worker reaches the point. */
+    private static MatrixRow.Spot master(FaultPoint point) {
+        return at(WORKER, point)
+                .strikes(FaultCase.Victim.LEADING_MASTER)
+                .only(FaultCase.Fault.KILL, FaultCase.Fault.PAUSE);
+    }
+
+    @Test
+    @Tag("faults")
+    void rowsAndFilesAgreeInAllCases() throws Exception {
+        List<FaultCase> cases = ROWS.stream()
+                .filter(row -> ROW.isEmpty() || row.id().equals(ROW))
+                .flatMap(row -> row.cases().stream())
+                .toList();
+        try (FaultMatrix matrix = new FaultMatrix(directory, cases, Integer.getInteger("rondo.faults.clusters", 3))) {
+            List<FaultRun.Result> results = matrix.results();
+            Optional<FaultsPage> page = FaultsPage.requested();
+            if (page.isPresent()) {
+                page.get().put("xa-matrix", report(results));
+            }
+            assertEquals(
+                    List.of(),
+                    results.stream().filter(result -> !result.right()).toList());
+        }
+    }
+
+    private static String report(List<FaultRun.Result> results) {
+        StringBuilder text = new StringBuilder(String.format(
+                Locale.ROOT,
+                """
+                ## The crash points of a commit with a database
+
+                **%d cases, %d right.** One job writes files to the store, files to `file:`, and rows to two tables of a real
+                PostgreSQL. Faults and checks are those of [the matrix](#the-matrix-of-crash-points). Besides, a reader must see both
+                tables filled or neither at every moment, and no prepared transaction or staging table may be left.
+
+                | row | where it breaks | what must hold | killed | paused | reply lost |
+                |---|---|---|---|---|---|
+                """,
+                results.size(),
+                results.stream().filter(FaultRun.Result::right).count()));
+        for (MatrixRow row : ROWS) {
+            text.append("| ").append(String.join(" | ", row.id(), row.where(), row.outcome()));
+            for (FaultCase.Fault fault : FaultCase.Fault.values()) {
+                text.append(" | ").append(MatrixReport.count(results, row, fault));
+            }
+            text.append(" |\n");
+        }
+        return text + "\n" + FaultsPage.made();
+    }
+}
