@@ -289,6 +289,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         List<MapOutput.Segment> segments = new ArrayList<>();
         SegmentWriter writer = new SegmentWriter(out);
         ByteOutput value = new ByteOutput(64);
+        KeyPrefetch sorted = new KeyPrefetch(keys, buckets.pointers());
         long offset = 0;
         long[] numbers = new long[objects == null ? entries : 0];
         for (int partition = 0; partition < shape.partitions(); partition++) {
@@ -300,7 +301,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
             }
             writer.begin();
             for (int i = from; i < to; i++) {
-                int entry = buckets.pointers()[i];
+                int entry = sorted.pointer(i, to);
                 value.position = 0;
                 shape.values().write(objects == null ? fromBits(numbers[i]) : objects.get(entry), value);
                 writer.write(arena.bytes, keys.offset(entry), keys.length(entry), value.bytes, 0, value.position);

@@ -82,7 +82,7 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
 
     @Override
     public List<MapOutput.Segment> write(OutputStream out) throws IOException {
-        PointerSort sort = new PointerSort(new PointerSort.Keys() {
+        PointerSort.Keys keys = new PointerSort.Keys() {
             @Override
             public byte[] bytes() {
                 return arena.bytes;
@@ -97,10 +97,12 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
             public int length(int pointer) {
                 return index[ENTRY * pointer + 1];
             }
-        });
+        };
+        PointerSort sort = new PointerSort(keys);
         PartitionBuckets buckets = PartitionBuckets.of(partitions, entries, shape.partitions());
         List<MapOutput.Segment> segments = new ArrayList<>();
         SegmentWriter writer = new SegmentWriter(out);
+        KeyPrefetch sorted = new KeyPrefetch(keys, buckets.pointers());
         long offset = 0;
         for (int partition = 0; partition < shape.partitions(); partition++) {
             int from = buckets.start(partition);
@@ -108,7 +110,7 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
             sort.sort(buckets.pointers(), from, to);
             writer.begin();
             for (int i = from; i < to; i++) {
-                int entry = ENTRY * buckets.pointers()[i];
+                int entry = ENTRY * sorted.pointer(i, to);
                 int keyAt = index[entry];
                 int keyLength = index[entry + 1];
                 writer.write(arena.bytes, keyAt, keyLength, arena.bytes, keyAt + keyLength, index[entry + 2]);
