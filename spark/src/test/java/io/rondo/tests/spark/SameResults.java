@@ -1,5 +1,9 @@
 package io.rondo.tests.spark;
 
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
 import com.esotericsoftware.kryo.io.Input;
@@ -27,7 +31,9 @@ import java.util.Optional;
 
 /** Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random graphs. */
 final class SameResults implements Workflow {
-    record Row(long id, String name) {}
+    private static final int JOBS_AT_ONCE = 3;
+
+record Row(long id, String name) {}
 
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
@@ -37,12 +43,13 @@ final class SameResults implements Workflow {
         anOutputIsReplacedOnlyOnRequest(jobs);
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
-        for (long seed = args.number(0); seed < args.number(0) + args.number(1); seed++) {
-            aRandomGraphGivesWhatListsGive(jobs, seed);
-        }
+        ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
+try {
+for (Future<?> graph : LongStream.range(0, args.number(1)).mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i))).toList()) { graph.get(); }
+} finally { threads.shutdownNow(); }
     }
 
-    private static void aRandomGraphGivesWhatListsGive(Jobs plain, long seed) throws Exception {
+    private static JobResult aRandomGraphGivesWhatListsGive(Jobs plain, long seed) throws Exception {
         RandomGraph graph = new RandomGraph(seed);
         graph.writeInputs(Path.of(seed + "/in"));
         Jobs jobs = plain;
@@ -51,7 +58,7 @@ final class SameResults implements Workflow {
         }
         System.err.println(graph);
         JobResult result = jobs.run(RandomGraph.Job.class, String.valueOf(seed), seed + "/in", seed + "/out");
-        graph.check(Path.of(seed + "/out"), result.counters());
+        graph.check(Path.of(seed + "/out"), result.counters()); return result;
     }
 
     private static Dataset<Long, Row> rows(Plan plan) {
