@@ -124,6 +124,6 @@ record BenchmarkOptions(
                             row.contenders().stream().map(Contender::system).toList())
                     + ".");
         }
-        return new BenchmarkRow(row.name(), row.work(), row.aim(), row.ordered(), left);
+        return new BenchmarkRow(row.name(), row.work(), row.aim(), row.ordered(), row.rounded(), left);
     }
 }

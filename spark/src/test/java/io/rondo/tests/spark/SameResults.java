@@ -1,9 +1,5 @@
 package io.rondo.tests.spark;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.LongStream;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
 import com.esotericsoftware.kryo.io.Input;
@@ -28,12 +24,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 
 /** Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random graphs. */
 final class SameResults implements Workflow {
     private static final int JOBS_AT_ONCE = 3;
 
-record Row(long id, String name) {}
+    record Row(long id, String name) {}
 
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
@@ -44,9 +44,15 @@ record Row(long id, String name) {}
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
-try {
-for (Future<?> graph : LongStream.range(0, args.number(1)).mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i))).toList()) { graph.get(); }
-} finally { threads.shutdownNow(); }
+        try {
+            for (Future<?> graph : LongStream.range(0, args.number(1))
+                    .mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i)))
+                    .toList()) {
+                graph.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     private static JobResult aRandomGraphGivesWhatListsGive(Jobs plain, long seed) throws Exception {
@@ -58,7 +64,8 @@ for (Future<?> graph : LongStream.range(0, args.number(1)).mapToObj(i -> threads
         }
         System.err.println(graph);
         JobResult result = jobs.run(RandomGraph.Job.class, String.valueOf(seed), seed + "/in", seed + "/out");
-        graph.check(Path.of(seed + "/out"), result.counters()); return result;
+        graph.check(Path.of(seed + "/out"), result.counters());
+        return result;
     }
 
     private static Dataset<Long, Row> rows(Plan plan) {
