@@ -59,14 +59,19 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         if (grouping.order() != null) {
             Reducer<Object, Object, Object, Object> all =
                     (key, values, out) -> values.forEach(value -> out.emit(key, value));
-            return new RecordedDataset<>(reduce(verb, () -> all, Code.KEEPS_KEYS, input.types(), null)
-                    .repeatingKeys());
+            Flow ordered = reduce(verb, () -> all, Code.KEEPS_KEYS, input.types(), null)
+                    .repeatingKeys();
+            return new RecordedDataset<>(
+                    ordered, grouping.totalOrder() ? new LastShuffle.OfGroups(input, grouping) : null);
         }
-        Flow gathered = input.gather(verb, format(), input.types(), grouping);
-        if (!grouping.sortsGroups()) { // otherwise the groups of groupBy(…).sorted() hold for the next step
-            gathered = gathered.with(grouping.combiner() == null ? Keys.ADJACENT : Keys.UNIQUE);
-        }
-        return new RecordedDataset<>(gathered, new LastShuffle.ByKey(input, grouping));
+        // An engine may pass a group's records on under its first key, so only a reducer gets groups of several keys.
+        Flow gathered = input.gather(verb, with(grouping.ofWholeKeys()).format(), input.types(), grouping)
+                .with(grouping.combiner() == null ? Keys.ADJACENT : Keys.UNIQUE);
+        return new RecordedDataset<>(
+                gathered,
+                grouping.sortsGroups()
+                        ? new LastShuffle.OfGroups(input, grouping)
+                        : new LastShuffle.ByKey(input, grouping));
     }
 
     <K, V> Dataset<K, V> fold(Combiner<Object> fold) {

@@ -56,6 +56,11 @@ record Grouping(
 
     Grouping sorted() {
         Refusals.refuseRepeated(placesKeys(), "sorted", ONE_PARTITIONING);
+        if (split != null) {
+            throw new IllegalPlan(
+                    "sorted leaves single records, so splitWhen would do nothing. Put sorted before the groups:"
+                            + " sorted().byKey().sortedBy(…).splitWhen(…).");
+        }
         return new Grouping(combiner, null, true, reducers, components, order, split);
     }
 
@@ -87,6 +92,10 @@ record Grouping(
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, order, between);
     }
 
+    Grouping ofWholeKeys() {
+        return new Grouping(combiner, partitioner, totalOrder, reducers, List.of(), order, split);
+    }
+
     private boolean placesKeys() {
         return partitioner != null || totalOrder;
     }
@@ -101,10 +110,9 @@ record Grouping(
         return combiner == null && !placesKeys() && !sortsGroups();
     }
 
-    /** The choices of one shuffle that does the work of this one and the next; empty if there is none. */
+    /** The choices of one shuffle that does the work of this one, which sorts no groups, and the next; empty if there is none. */
     Optional<Grouping> followedBy(Grouping next) {
-        boolean conflict = sortsGroups() && next.sortsGroups()
-                || combiner != null && (next.combiner != null || next.order != null)
+        boolean conflict = combiner != null && (next.combiner != null || next.order != null)
                 || placesKeys() && next.placesKeys()
                 || partitioner != null && !next.components.isEmpty();
         return conflict
@@ -114,7 +122,7 @@ record Grouping(
                         partitioner != null ? partitioner : next.partitioner,
                         totalOrder || next.totalOrder,
                         next.reducers > 0 ? next.reducers : reducers,
-                        components.isEmpty() ? next.components : components,
+                        next.components,
                         next.order,
                         next.split));
     }

@@ -10,6 +10,9 @@ sealed interface LastShuffle {
     /** A shuffle by the records' own keys. */
     record ByKey(Flow input, Grouping grouping) implements LastShuffle {}
 
+    /** A total order of sorted groups, as in {@code groupBy(…).sorted()}. These groups hold for the choices that follow. */
+    record OfGroups(Flow input, Grouping grouping) implements LastShuffle {}
+
     /** A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen. */
     record ByOtherKey(IntFunction<Flow> withPartitions) implements LastShuffle {}
 }

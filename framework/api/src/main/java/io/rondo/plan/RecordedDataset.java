@@ -175,7 +175,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public Dataset<K, V> sorted() {
-        return byKey().sorted();
+        return choosing().sorted();
     }
 
     @Override
@@ -241,42 +241,53 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public Grouped<K, V> byKey() {
-        return new RecordedGroups<>("byKey", new GroupSteps(use(), last, Grouping.NONE));
+        LastShuffle shared = last instanceof LastShuffle.ByKey ? last : null;
+        return new RecordedGroups<>("byKey", new GroupSteps(use(), shared, Grouping.NONE));
+    }
+
+    /** The groups for a choice without {@link #byKey}, which may go on describing the last shuffle. */
+    private Grouped<K, V> choosing() {
+        Flow records = use();
+        return new RecordedGroups<>(
+                "byKey",
+                last instanceof LastShuffle.OfGroups groups
+                        ? new GroupSteps(groups.input(), null, groups.grouping())
+                        : new GroupSteps(records, last, Grouping.NONE));
     }
 
     @Override
     public Grouped<K, V> groupBy(String... components) {
-        return byKey().groupBy(components);
+        return choosing().groupBy(components);
     }
 
     @Override
     public Dataset<K, V> fold(Combiner<V> fold) {
-        return byKey().fold(fold);
+        return choosing().fold(fold);
     }
 
     @Override
     public Grouped<K, V> combine(Combiner<V> combiner) {
-        return byKey().combine(combiner);
+        return choosing().combine(combiner);
     }
 
     @Override
     public Grouped<K, V> partitionBy(Partitioner<K> partitioner) {
-        return byKey().partitionBy(partitioner);
+        return choosing().partitionBy(partitioner);
     }
 
     @Override
     public Grouped<K, V> reducers(int count) {
-        return byKey().reducers(count);
+        return choosing().reducers(count);
     }
 
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
-        return byKey().reduce(type);
+        return choosing().reduce(type);
     }
 
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer) {
-        return byKey().reduce(reducer);
+        return choosing().reduce(reducer);
     }
 
     @Override
