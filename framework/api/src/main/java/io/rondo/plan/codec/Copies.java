@@ -1,5 +1,6 @@
 package io.rondo.plan.codec;
 
+import io.rondo.api.codec.ByteView;
 import java.util.function.UnaryOperator;
 
 /** Copies values that user code could change while another step still needs them. */
@@ -11,6 +12,9 @@ public final class Copies {
         if (!needed(type)) {
             return UnaryOperator.identity();
         }
+        if (type.type() == ByteView.class) {
+            return Copies::detached;
+        }
         Codec<Object> codec = Codecs.value(type);
         return value -> codec.decode(codec.encode(value));
     }
@@ -18,5 +22,10 @@ public final class Copies {
     /** Whether values of a type may change. */
     public static boolean needed(DataType type) {
         return !ImmutableTypes.isImmutableType(type.type());
+    }
+
+    /** Gives a view bytes of its own, and returns any other value as it is. */
+    public static Object detached(Object value) {
+        return value instanceof ByteView view ? new ByteView(view.copy()) : value;
     }
 }

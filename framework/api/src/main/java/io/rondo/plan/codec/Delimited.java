@@ -1,6 +1,5 @@
 package io.rondo.plan.codec;
 
-import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 
@@ -52,7 +51,6 @@ public final class Delimited<T> {
             return null;
         }
         in.position += length;
-        T value = codec.read(part.reset(in.bytes, in.position - length, length));
-        return value instanceof ByteView view ? (T) new ByteView(view.copy()) : value;
+        return (T) Copies.detached(codec.read(part.reset(in.bytes, in.position - length, length)));
     }
 }

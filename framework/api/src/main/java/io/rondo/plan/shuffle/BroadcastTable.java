@@ -3,6 +3,7 @@ package io.rondo.plan.shuffle;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Copies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -210,7 +211,7 @@ public final class BroadcastTable {
         public Object next() {
             open(address, entry);
             address = (int) INTS.get(entry.bytes, address & PAGE - 1);
-            return valueCodec.read(entry);
+            return Copies.detached(valueCodec.read(entry));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.rondo.plan.task;
 
 import io.rondo.api.Emitter;
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
-import io.rondo.api.codec.ByteView;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.NoCodecException;
@@ -39,7 +39,7 @@ final class Emitters {
         };
     }
 
-    /** Gives copies of mutable records, as far as their types are known. Views are valid until the next record anyway. */
+    /** Gives copies of mutable records. */
     static Emitter<Object, Object> copying(StepTypes types, Emitter<Object, Object> out) {
         Optional<UnaryOperator<Object>> keys = copies(types.keys());
         Optional<UnaryOperator<Object>> values = copies(types.values());
@@ -53,11 +53,9 @@ final class Emitters {
 
     private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
         try {
-            return StepTypes.known(type)
-                    .filter(known -> known.type() != ByteView.class && Copies.needed(known))
-                    .map(Copies::of);
-        } catch (NoCodecException e) {
-            return Optional.empty(); // within a stage, records need no codec
+            return Optional.of(type.get()).filter(Copies::needed).map(Copies::of);
+        } catch (IllegalPlan | NoCodecException e) {
+            return Optional.of(UntypedCopies::of); // within a stage, records need no codec
         }
     }
 }

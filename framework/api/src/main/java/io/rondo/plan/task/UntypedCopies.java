@@ -1,0 +1,72 @@
+package io.rondo.plan.task;
+
+import io.rondo.plan.codec.Copies;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/**
+ * Copies values that have no codec, such as the list that a lambda returns. It knows arrays, views and the JDK's usual
+ * mutable collections, within each other too. Any other object, a set's elements and a map's keys stay shared.
+ */
+final class UntypedCopies {
+    private static final Map<Class<?>, UnaryOperator<Object>> SHALLOW = Map.of(
+            ArrayList.class,
+            list -> ((ArrayList<?>) list).clone(),
+            LinkedList.class,
+            list -> ((LinkedList<?>) list).clone(),
+            Arrays.asList().getClass(),
+            list -> Arrays.asList(((List<?>) list).toArray()),
+            HashSet.class,
+            set -> ((HashSet<?>) set).clone(),
+            LinkedHashSet.class,
+            set -> ((HashSet<?>) set).clone(),
+            TreeSet.class,
+            set -> ((TreeSet<?>) set).clone(),
+            HashMap.class,
+            map -> ((HashMap<?, ?>) map).clone(),
+            LinkedHashMap.class,
+            map -> ((HashMap<?, ?>) map).clone(),
+            TreeMap.class,
+            map -> ((TreeMap<?, ?>) map).clone());
+
+    private UntypedCopies() {}
+
+    @SuppressWarnings("unchecked") // each element is replaced by one of its own class
+    static Object of(Object value) {
+        if (value == null) {
+            return null;
+        }
+        UnaryOperator<Object> shallow = SHALLOW.get(value.getClass());
+        if (shallow == null) {
+            return value.getClass().isArray() ? ofArray(value) : Copies.detached(value);
+        }
+        Object copy = shallow.apply(value);
+        if (copy instanceof List<?> list) {
+            ((List<Object>) list).replaceAll(UntypedCopies::of);
+        } else if (copy instanceof Map<?, ?> map) {
+            ((Map<?, Object>) map).replaceAll((key, element) -> of(element));
+        }
+        return copy;
+    }
+
+    private static Object ofArray(Object array) {
+        int length = Array.getLength(array);
+        Object copy = Array.newInstance(array.getClass().getComponentType(), length);
+        System.arraycopy(array, 0, copy, 0, length);
+        if (copy instanceof Object[] elements) {
+            Arrays.asList(elements).replaceAll(UntypedCopies::of);
+        }
+        return copy;
+    }
+}
