@@ -38,6 +38,7 @@ final class PlanRecorder implements Plan {
 
     private final TaskBinding binding = new TaskBinding();
     private final LooseEnds looseEnds = new LooseEnds();
+    private final SharedInstances instances = new SharedInstances();
     private int writes;
 
     private Optional<String> name = Optional.empty();
@@ -122,6 +123,7 @@ final class PlanRecorder implements Plan {
             }
         }
         Step step = new Step(steps.size(), verb, from, asked, action, types);
+        instances.add(step, functions);
         steps.add(step);
         return step;
     }
