@@ -5,7 +5,9 @@ import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ final class StageCutter {
 
     StageGraph cut() {
         BitSet needed = plan.needed();
+        needed.andNot(innerUnions());
         for (Step step : plan.steps()) {
             if (needed.get(step.id())) {
                 results[step.id()] = place(step);
@@ -68,7 +71,38 @@ final class StageCutter {
                     .forEach(stage -> stage.outputs.add(write.output()));
             return null;
         }
-        return graph.add(step, new Operation.Union(), input(step, 0), input(step, 1));
+        return graph.add(step, new Operation.Union(), united(step));
+    }
+
+    /** The unions that only one other union takes. Placing each link of such a chain would take quadratic time and memory. */
+    private BitSet innerUnions() {
+        BitSet taken = new BitSet();
+        BitSet inner = new BitSet();
+        for (Step step : plan.steps()) {
+            for (int input : step.inputs()) {
+                inner.set(
+                        input,
+                        !taken.get(input)
+                                && step.action() instanceof Action.Union
+                                && plan.steps().get(input).action() instanceof Action.Union);
+                taken.set(input);
+            }
+        }
+        return inner;
+    }
+
+    /** The inputs of a union and of its inner unions, from left to right. */
+    private Placed[] united(Step union) {
+        Deque<Placed> found = new ArrayDeque<>();
+        for (Deque<Integer> open = new ArrayDeque<>(union.inputs()); !open.isEmpty(); ) {
+            int input = open.removeLast();
+            if (results[input] == null) {
+                open.addAll(plan.steps().get(input).inputs());
+            } else {
+                found.addFirst(results[input]);
+            }
+        }
+        return found.toArray(Placed[]::new);
     }
 
     private Placed input(Step step, int index) {
@@ -93,11 +127,18 @@ final class StageCutter {
         Placed input = input(step, 0);
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
-            input = graph.hold(
-                    step, input, pairs.get(), sizes.steps().get(step.id()).partitions());
+            input = graph.hold(step, input, pairs.get(), heldPartitions(step, input));
         }
         input.await(tables);
         return input;
+    }
+
+    /** Records from one shuffle keep its partitions, which the program may have chosen. */
+    private int heldPartitions(Step step, Placed input) {
+        StageDraft first = input.stages().iterator().next();
+        return input.stages().size() == 1 && first.kind == Stage.Kind.REDUCE
+                ? first.tasks
+                : sizes.steps().get(step.id()).partitions();
     }
 
     private Placed withNamedOutputs(Placed placed, Action.Code code) {

@@ -137,4 +137,18 @@ class StageGraphTest {
             return rows.map(value -> table.get("k" + value));
         }));
     }
+
+    @Test
+    void aChainOfUnionsIsOneOperator() {
+        StageGraph graph = cut(plan -> Stream.generate(() -> read(plan, 1))
+                .limit(2_000)
+                .reduce(Dataset::union)
+                .orElseThrow());
+        assertEquals(4_000, graph.stages().get(0).tasks());
+        assertEquals(
+                1,
+                graph.operators().stream()
+                        .filter(operator -> operator.operation() instanceof Operation.Union)
+                        .count());
+    }
 }
