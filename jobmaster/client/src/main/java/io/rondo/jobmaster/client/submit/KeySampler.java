@@ -76,7 +76,7 @@ final class KeySampler {
             }
         }
         List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
-        SamplingHost host = new SamplingHost(context, new ArrayList<>());
+        SamplingHost host = new SamplingHost(context, new KeySample());
         int chosen = Math.min(MAX_SPLITS, tasks.size());
         for (int i = 0; i < chosen; i++) {
             MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
@@ -97,7 +97,7 @@ final class KeySampler {
                 throw failed(e);
             }
         }
-        return host.samples();
+        return host.sample().keys();
     }
 
     private RondoException failed(Throwable e) {

@@ -6,23 +6,21 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
-import io.rondo.plan.shuffle.KeyRanges;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.task.StrictEmitter;
 import io.rondo.plan.task.TaskHost;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 
 /** Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else. */
-record SamplingHost(TaskContext context, List<KeyRanges.Sample> samples) implements TaskHost {
+record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
         Codec<Object> keys = shuffle.format().keys();
         return new StrictEmitter<>((key, value) -> {
             byte[] encoded = keys.encode(key);
-            samples.add(new KeyRanges.Sample(Arrays.copyOf(encoded, keys.groupLength(encoded, 0, encoded.length)), 1));
+            sample.add(Arrays.copyOf(encoded, keys.groupLength(encoded, 0, encoded.length)));
         });
     }
 
