@@ -121,7 +121,7 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     @Override
     Grouped<K, V> groupBy(String... components);
 
-    /** One record for each key, whose value is all values of the key folded into one. */
+    /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
     @Override
     Dataset<K, V> fold(Combiner<V> fold);
 

@@ -70,7 +70,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** One result for each group, whose values can be iterated over once. */
     <R> Dataset<K, R> mapGroups(Function1<Iterable<V>, R> function);
 
-    /** One record for each key, whose value is all values of the key folded into one. */
+    /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
     @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
