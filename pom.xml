@@ -54,6 +54,8 @@
     <!-- JVMs with tests at once; two in modules whose tests start clusters, which wait more than they work. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
+    <!-- On two cores, the optimising compiler costs short tests more than it gains. -->
+    <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</rondo.test.jvm>
     <rondo.test.seconds>600</rondo.test.seconds>
     <rondo.test.method.timeout>3 m</rondo.test.method.timeout>
 
@@ -548,7 +550,7 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
-            <argLine>-Xmx1g</argLine>
+            <argLine>-Xmx1g ${rondo.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <classpathDependencyExcludes>org.slf4j:slf4j-reload4j</classpathDependencyExcludes>
             <!-- A test that hangs is to fail, with its name; a module whose JVM does not even end then is ended. -->
@@ -731,6 +733,7 @@
       <properties>
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
+        <rondo.test.jvm/>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>100 m</rondo.test.method.timeout>
         <rondo.test.excludedGroups/>
