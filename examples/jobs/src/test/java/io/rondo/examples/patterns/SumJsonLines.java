@@ -1,0 +1,22 @@
+package io.rondo.examples.patterns;
+
+import static io.rondo.api.Aggregates.sum;
+
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.formats.Json;
+
+/** Adds up the response times of each page in JSON lines. */
+public final class SumJsonLines implements Program {
+    record Visit(String page, int millis) {}
+
+    @Override
+    public void define(Plan plan, Args args) {
+        plan.read(Json.rows(args.get(0), Visit.class))
+                .groupBy(Visit::page)
+                .aggregate(sum(Visit::millis))
+                .write(Text.table(args.get(1)));
+    }
+}
