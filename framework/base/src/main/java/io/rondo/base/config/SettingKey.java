@@ -111,7 +111,7 @@ public enum SettingKey {
             "rondo.split-size",
             "64m",
             SettingRule.POSITIVE_SIZE,
-            "Input of a map task; smaller blocks are combined up to this size."),
+            "Input of a map task; smaller blocks are combined up to this size, and larger ones are cut."),
     BROADCAST_LIMIT(
             "rondo.broadcast-limit",
             "128m",

@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks. Blocks and small files on the
- * same host are packed together up to the split size, so that ten thousand tiny files do not make ten thousand tasks.
+ * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the split
+ * size. Blocks and small files on the same host are packed together up to that size, so that ten thousand tiny files do
+ * not make ten thousand tasks.
  */
 public final class InputSplitter {
     /** The approximate size of decompressed text in relation to its compressed size. */
@@ -33,6 +34,9 @@ public final class InputSplitter {
 
     /** Limits the size of a split's description. */
     private static final int MAX_SLICES = 2_000;
+
+    /** A tiny split size gives each small file a task, and not each of its bytes. */
+    private static final int MIN_SLICE_BYTES = 8 << 10;
 
     private final Function<String, Storage> storages;
     private final long splitBytes;
@@ -105,15 +109,20 @@ public final class InputSplitter {
 
     private void add(Packer packer, Storage storage, Storage.Entry file, InputFormat<?, ?> format) throws IOException {
         List<FileSlice> blocks = storage.blocks(file);
+        long most = Math.max(MIN_SLICE_BYTES, splitBytes);
         Optional<Decompression> named = format.decompresses() ? Compressions.ofName(file.uri()) : Optional.empty();
         // A task that reads a later slice cannot see the first bytes, so a file that only they tell stays whole.
-        boolean whole = named.isEmpty() && format.decompresses() && blocks.size() > 1 && compressed(storage, blocks);
+        boolean whole = named.isEmpty()
+                && format.decompresses()
+                && (blocks.size() > 1 || file.length() > most)
+                && compressed(storage, blocks);
         if (blocks.isEmpty()) {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
         } else if (format.splittable() && named.isEmpty() && !whole) {
-            blocks.forEach(packer::add);
+            blocks.forEach(block -> cut(block, most, 1, packer));
         } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
-            blocks.forEach(block -> cut(block, packer));
+            // Compressed bytes take longer to process, so the pieces are smaller.
+            blocks.forEach(block -> cut(block, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
         } else {
             List<String> hosts = blocks.get(0).hosts();
             packer.add(
@@ -122,7 +131,7 @@ public final class InputSplitter {
         }
     }
 
-    /** Files of one block are recognised by the task that reads them. */
+    /** Files of one slice are recognised by the task that reads them. */
     private static boolean compressed(Storage storage, List<FileSlice> blocks) throws IOException {
         FileSlice first = blocks.get(0);
         try (InputFile file = storage.open(first)) {
@@ -140,15 +149,14 @@ public final class InputSplitter {
         }
     }
 
-    /** Compressed bytes take longer to process, so the pieces are smaller. */
-    private void cut(FileSlice block, Packer packer) {
-        long most = Math.max(1, splitBytes / GROWTH);
+    /** Cuts a block into slices of at most so many bytes, each of which counts {@code growth} times. */
+    private static void cut(FileSlice block, long most, int growth, Packer packer) {
         long end = block.start() + block.length();
-        for (long start = block.start(); start < end; start += most) {
+        for (long start = block.start(); start < end; start += Math.min(most, end - start)) {
             long length = Math.min(most, end - start);
             packer.add(
                     new FileSlice(block.uri(), block.identity(), start, length, block.fileLength(), block.hosts()),
-                    GROWTH * length);
+                    growth * length);
         }
     }
 

@@ -9,13 +9,20 @@ import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how files are packed into splits. */
 class InputSplitterTest {
@@ -77,6 +84,31 @@ class InputSplitterTest {
         directory.add("d", 10, "two");
         directory.add("e", 10, "two");
         assertEquals(List.of(List.of("a", "c"), List.of("b", "d"), List.of("e")), split(directory, 20));
+    }
+
+    @Test
+    void aBlockIsCutAtTheSplitSizeUnlessItsFirstBytesShowACompression(@TempDir Path directory) throws IOException {
+        byte[] bytes = new byte[25_000];
+        Path plain = Files.write(directory.resolve("plain"), bytes);
+        assertEquals(List.of(10_000L, 10_000L, 5_000L), lengths(plain, 10_000));
+        assertEquals(List.of(8_192L, 8_192L, 8_192L, 424L), lengths(plain, 1));
+
+        Path packed = directory.resolve("packed");
+        new Random(1).nextBytes(bytes);
+        try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write(bytes);
+        }
+        assertEquals(List.of(Files.size(packed)), lengths(packed, 10_000));
+    }
+
+    private static List<Long> lengths(Path file, long splitBytes) {
+        Program program =
+                (plan, args) -> plan.read(Text.lines(file.toUri().toString())).write(Text.table("out"));
+        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes);
+        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+                .map(split ->
+                        split.slices().stream().mapToLong(FileSlice::length).sum())
+                .toList();
     }
 
     @Test
