@@ -59,7 +59,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     /**
      * The records in the order of their keys, from the first part file to the last. The engine takes a sample of the keys,
-     * to give each reducer a range of about the same size.
+     * to give each reducer a range of about the same size. Lines, rows and distinct values have no keys to sort by; they need
+     * {@link #sortedBy}.
      */
     @Override
     Dataset<K, V> sorted();

@@ -53,6 +53,11 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
 
     @Override
     public Grouped<K, V> groupBy(String... components) {
+        if (input.types().positions()) {
+            throw new IllegalPlan(
+                    "groupBy with names takes components of the key, and these keys only say where each record"
+                            + " stood in its input. To group by a column, give a function: groupBy(Order::customer).");
+        }
         return choose("groupBy", grouping.groupBy(List.of(components)));
     }
 
@@ -93,6 +98,14 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
 
     @Override
     public Dataset<K, V> sorted() {
+        boolean keyless = StepTypes.known(input.types().keys())
+                .filter(keys -> keys.type() == Void.class)
+                .isPresent();
+        if (keyless || input.types().positions()) {
+            throw new IllegalPlan("sorted sorts by key, and "
+                    + (keyless ? "these records have none" : "these keys only say where each record stood in its input")
+                    + ". To sort the values, write sortedBy(value -> value).");
+        }
         return use().with(grouping.sorted()).records("sorted");
     }
 

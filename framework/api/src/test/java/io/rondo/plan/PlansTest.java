@@ -96,8 +96,8 @@ class PlansTest {
                         "combine leaves one value for each key, so sortedBy has nothing to sort. Leave out one of the two."),
                 refused(
                         rows -> rows.map(value -> List.of(value)).distinct(),
-                        "The function of map returns java.util.List, and Java keeps no more of its type. Return a record, or"
-                                + " write a method that declares the full type and name that: MyClass::myMethod."),
+                        "The function of map returns java.util.List, and Java keeps no more of its type. Return a record"
+                                + " without type parameters, or write a method that declares the full type and name that: MyClass::myMethod."),
                 refused(
                         rows -> rows.reduce(SUM).sorted(),
                         "A later step needs the types that a reducer emits, and Java does not keep those of a lambda. Name"
@@ -115,6 +115,22 @@ class PlansTest {
         String message = refusal(
                 plan -> plan.read(Text.lines("in")).map(line -> 1L).fold(ADD).write(Text.table("out")));
         assertTrue(message.endsWith("Choose a key first, with keyBy or groupBy."), message);
+    }
+
+    @Test
+    void sortingByKeysThatSayNothingIsRefused() {
+        String advice = "To sort the values, write sortedBy(value -> value).";
+        String lines = refusal(plan -> plan.read(Text.lines("in")).sorted().write(Text.values("out")));
+        assertTrue(lines.endsWith(advice), lines);
+        String distinct = refusal(plan -> mapped(plan).distinct().sorted().write(Text.values("out")));
+        assertTrue(distinct.endsWith(advice), distinct);
+    }
+
+    @Test
+    void groupingByTheNameOfAColumnIsAnsweredWithTheWayToDoIt() {
+        String message = refusal(
+                plan -> plan.read(Text.lines("in")).groupBy("page").count().write(Text.table("out")));
+        assertTrue(message.endsWith("give a function: groupBy(Order::customer)."), message);
     }
 
     /** The only shuffle that a plan needs. */

@@ -30,8 +30,8 @@ public final class ResultTypes {
                 .orElseGet(() -> ofClass(function.getClass()));
         if (!isComplete(type)) {
             throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
-                    + ", and Java keeps no more of its type. Return a record, or write a method that declares the full"
-                    + " type and name that: MyClass::myMethod.");
+                    + ", and Java keeps no more of its type. Return a record without type parameters, or write a"
+                    + " method that declares the full type and name that: MyClass::myMethod.");
         }
         return DataType.of(type, Map.of());
     }
