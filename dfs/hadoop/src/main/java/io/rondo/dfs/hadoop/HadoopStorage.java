@@ -177,7 +177,7 @@ public final class HadoopStorage implements OutputStorage {
 
     @Override
     public OutputFile create(String uri) throws IOException {
-        Path path = new Path(uri);
+        Path path = qualified(uri);
         try {
             return new HadoopOutputFile(context(path)
                     .create(
@@ -216,8 +216,8 @@ public final class HadoopStorage implements OutputStorage {
 
     @Override
     public void move(String from, String to) throws IOException {
-        Path source = new Path(from);
-        Path target = new Path(to);
+        Path source = qualified(from);
+        Path target = qualified(to);
         FileContext context = context(source);
         // Without OVERWRITE the rename fails if the target exists, even as an empty directory.
         try {
@@ -241,6 +241,13 @@ public final class HadoopStorage implements OutputStorage {
         if (!system.delete(path, true) && system.exists(path)) {
             throw new IOException("could not delete " + uri);
         }
+    }
+
+    /** Gives {@code hdfs:/path} the host of the default file system, which a FileContext does not do. */
+    private Path qualified(String uri) throws IOException {
+        Path path = new Path(uri);
+        FileSystem system = system(path);
+        return path.makeQualified(system.getUri(), system.getWorkingDirectory());
     }
 
     private FileContext context(Path path) throws IOException {

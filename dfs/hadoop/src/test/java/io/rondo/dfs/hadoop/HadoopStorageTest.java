@@ -2,6 +2,7 @@ package io.rondo.dfs.hadoop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.plan.storage.OutputStorage;
@@ -66,5 +67,17 @@ class HadoopStorageTest extends StorageContract {
         system.rename(new Path("/new-1"), path);
         FileSlice slice = new FileSlice(before.uri(), before.identity(), 0, 1, 1, List.of());
         assertThrows(IOException.class, () -> storage().open(slice));
+    }
+
+    @Test
+    void aPathWithoutAHostIsWrittenOnTheDefaultFileSystem() throws IOException {
+        Configuration configuration = new Configuration();
+        FileSystem.setDefaultUri(configuration, hdfs.getURI());
+        OutputStorage storage = new HadoopStorage(configuration);
+
+        storage.create("hdfs:/without-host").close();
+        storage.move("hdfs:/without-host", "hdfs:/moved-without-host");
+
+        assertTrue(storage().stat(root() + "/moved-without-host").isPresent());
     }
 }
