@@ -116,8 +116,13 @@ public final class SparkEngine implements Engine {
     }
 
     private void requireWritable(OutputTarget output) {
-        if (output.isSink()) { throw RondoException.user("engine-unfit", "The job writes to " + output.place() + ", and Spark has no journal for the commit of a sink. Write files, or run it without Spark."); }
-driver.storages().output(output.uri());
+        if (output.isSink()) {
+            throw RondoException.user(
+                    "engine-unfit",
+                    "The job writes to " + output.place()
+                            + ", and Spark has no journal for the commit of a sink. Write files, or run it without Spark.");
+        }
+        driver.storages().output(output.uri());
     }
 
     /** The usual advice for these refusals is to use the store. */

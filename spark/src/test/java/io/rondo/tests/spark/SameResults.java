@@ -18,6 +18,7 @@ import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
+import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.graph.RandomGraph;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,12 @@ final class SameResults implements Workflow {
         programsSeeRondosKryo(jobs);
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
+        recordsGoToTheirDirectories(jobs);
+        refused(
+                "engine-unfit",
+                jobs,
+                plan -> rows(plan)
+                        .write(Jdbc.database("jdbc:postgresql://nowhere/db").table("names", Row.class)));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
@@ -132,6 +139,11 @@ final class SameResults implements Workflow {
         refused("output-exists", jobs, names);
         jobs.overwrite().run(names);
         require("0\tname 0\n1\tname 1\n", Files.readString(Path.of("replaced/part-m-00000")));
+    }
+
+    private static void recordsGoToTheirDirectories(Jobs jobs) throws Exception {
+        jobs.run(plan -> rows(plan).map(Row::id).write(Text.table("viewfs:/data/divided"), id -> "id=" + id));
+        require(List.of("1\t1"), jobs.collect(plan -> plan.read(Text.lines("divided/id=1"))));
     }
 
     private static void refused(String code, Jobs jobs, PortableProgram program) throws InterruptedException {
