@@ -146,7 +146,7 @@ final class Connection implements AutoCloseable {
         });
     }
 
-    /** An interrupted thread could not call the engine. */
+    /** Clears the thread's interrupt while it cleans up, since calls to the engine would fail otherwise. */
     private static void despiteInterrupt(Runnable cleaning) {
         boolean interrupted = Thread.interrupted();
         try {

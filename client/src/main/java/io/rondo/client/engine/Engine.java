@@ -37,7 +37,7 @@ public interface Engine extends AutoCloseable {
     /**
      * A job that does not run yet.
      *
-     * @param start starts the job and returns its id. It runs no user code on the calling thread, since a signal waits for it.
+     * @param start starts the job and returns its id. It runs no user code on the calling thread, since the shutdown hook waits for it.
      */
     record PreparedJob(List<OutputTarget> outputs, Supplier<String> start) {}
 

@@ -26,7 +26,7 @@ public final class LocalDirectory implements TemporaryDirectory {
     private static final String PREFIX = "rondo-client-";
     private static final String LOCK = "lock";
 
-    /** A process must not try its own locks: closing any channel to a file releases them. Containers repeat ids. */
+    /** The prefix of this process's directories. It must not test their locks, since closing any channel to a file releases them. The prefix has the start time too, since containers reuse process ids. */
     private static final String OWN = PREFIX + ProcessHandle.current().pid() + "-"
             + ProcessHandle.current()
                     .info()

@@ -1,10 +1,10 @@
 package io.rondo.api;
 
 /**
- * What one pass over a group's values finds. {@link Aggregates} makes them. For one of your own, map each value to a record
+ * An aggregate function, such as a sum or a mean of a group's values. {@link Aggregates} makes them. For one of your own, map each value to a record
  * and fold these.
  *
- * @param of finds in a value what is aggregated
+ * @param of extracts from each value what is aggregated
  * @param <A> the result
  */
 @SuppressWarnings("UnusedTypeParameter") // it gives the result of a step its type

@@ -3,13 +3,13 @@ package io.rondo.api;
 import io.rondo.api.io.Destination;
 
 /**
- * Records with equal keys, brought together. First say how, then what becomes of each group. Each choice is made at most once;
+ * Records with equal keys, brought together. A program first chooses how the groups are formed, then what becomes of each group. Each choice is made at most once;
  * a second one, or one that contradicts an earlier one, is refused with an {@link IllegalPlan}. Immutable, as {@link Dataset}.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier type
 public interface Grouped<K, V> extends Shuffled<K, V> {
 
-    // How
+    // How groups are formed
 
     /** Groups by the first components of the key only; see {@link Dataset#groupBy}.  */
     @Override
@@ -41,7 +41,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     @Override
     Grouped<K, V> reducers(int count);
 
-    // What
+    // What becomes of each group
 
     /** The number of values of each group. */
     Dataset<K, Long> count();

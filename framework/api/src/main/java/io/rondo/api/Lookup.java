@@ -1,7 +1,7 @@
 package io.rondo.api;
 
 /**
- * A dataset as a table, of which every task has the whole. A later step may ask it if its lambda captures it, or if its
+ * A dataset as a table that is broadcast to every task. A later step may ask it if its lambda captures it, or if its
  * mapper or reducer was given it.
  */
 public interface Lookup<K, V> {

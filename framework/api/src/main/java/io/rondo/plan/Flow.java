@@ -14,13 +14,14 @@ import java.util.Optional;
 
 /** The records that a step leaves, and what is known of their keys. Its methods add steps to the plan. */
 record Flow(PlanRecorder plan, Step step, Keys keys) {
-    /** The types between the steps that one method of the API makes. */
+    /** The types between the steps that one method of the API makes. They are unknown, and needed only if such records must be held for a lookup; the message refuses that case. */
     static final StepTypes INTERNAL =
             StepTypes.unknown("A lookup is asked by a fold, a partitioner or an aggregate of the"
                     + " records that it is made of. Ask it in a map before that step.");
 
-    /** What an earlier shuffle has done for a later one. */
+    /** How the records of a key are distributed. Unless they are scattered, a later shuffle may be left out. */
     enum Keys {
+        /** The records of a key may be in any tasks, in any order. */
         SCATTERED,
         /** All records of a key follow each other in one task. */
         ADJACENT,

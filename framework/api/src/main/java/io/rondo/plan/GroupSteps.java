@@ -38,7 +38,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return new GroupSteps(input, null, grouping);
     }
 
-    private boolean isTogether() {
+    /** Whether the input is already grouped as the program wants it. */
+    private boolean isAlreadyGrouped() {
         return input.keys() != Keys.SCATTERED && grouping.isPlain() && grouping.reducers() == 0;
     }
 
@@ -47,7 +48,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     }
 
     <K, V> Dataset<K, V> records(String verb) {
-        if (isTogether()) {
+        if (isAlreadyGrouped()) {
             return new RecordedDataset<>(input, last);
         }
         if (last instanceof LastShuffle.ByOtherKey earlier && grouping.isPlain() && grouping.reducers() > 0) {
@@ -77,16 +78,16 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     <K, V> Dataset<K, V> fold(Combiner<Object> fold) {
         input.refusePositions("fold");
         Refusals.requireArgument(fold, "fold");
-        return grouping.sortsGroups() || isTogether() && last == null
+        return grouping.sortsGroups() || isAlreadyGrouped() && last == null
                 ? new RecordedDataset<>(
                         aggregate("fold", Aggregation.fold(fold, input.valueType()), input.types(), fold))
                 : with(grouping.combine(fold, "fold")).records("fold");
     }
 
-    /** The result counts as having one record for each group. */
+    /** Adds the steps of an aggregation. If it emits several records for a group, the caller must apply {@link Flow#repeatingKeys} to the result. */
     Flow aggregate(String verb, Aggregation aggregation, StepTypes types, Object functions) {
         input.refusePositions(verb);
-        if (isTogether()) {
+        if (isAlreadyGrouped()) {
             Codec<Object> keys = Codecs.key(input.keyType());
             Action each = new Action.Each(() -> new AdjacentAggregation(aggregation, keys), Code.KEEPS_KEYS);
             return input.then(verb, each, types, functions).with(Keys.UNIQUE);
@@ -110,7 +111,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                 .with(Keys.UNIQUE);
     }
 
-    /** The result of a reducer that keeps keys counts as having one record for each group. */
+    /** Adds the steps of a reducer. If it keeps keys and emits several records for a group, the caller must apply {@link Flow#repeatingKeys} to the result. */
     Flow reduce(
             String verb,
             Supplier<Reducer<Object, Object, Object, Object>> reducer,
@@ -118,7 +119,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
             StepTypes types,
             Object functions) {
         Keys keys = code != Code.KEEPS_KEYS ? Keys.SCATTERED : grouping.split() == null ? Keys.UNIQUE : Keys.ADJACENT;
-        if (isTogether() && input.keys() == Keys.UNIQUE) {
+        if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE) {
             return input.then(
                             verb, new Action.Each(() -> new SingleValueReducer(reducer.get()), code), types, functions)
                     .with(keys);

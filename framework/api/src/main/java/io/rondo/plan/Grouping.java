@@ -110,7 +110,7 @@ record Grouping(
         return combiner == null && !placesKeys() && !sortsGroups();
     }
 
-    /** The choices of one shuffle that does the work of this one, which sorts no groups, and the next; empty if there is none. */
+    /** Merges these choices with those of the next shuffle, so that one shuffle does the work of both. Returns empty if they conflict. This grouping must not sort its groups. */
     Optional<Grouping> followedBy(Grouping next) {
         boolean conflict = combiner != null && (next.combiner != null || next.order != null)
                 || placesKeys() && next.placesKeys()

@@ -25,7 +25,7 @@ public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSpli
                 : slices.stream().mapToLong(FileSlice::length).sum();
     }
 
-    /** Where it is best read. The first slice speaks for all. */
+    /** The hosts on which it is best read. Of several slices, only the first is considered. */
     public List<String> hosts() {
         return slices.isEmpty()
                 ? ofSource.map(EncodedSplit::hosts).orElse(List.of())

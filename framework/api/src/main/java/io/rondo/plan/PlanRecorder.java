@@ -117,7 +117,7 @@ final class PlanRecorder implements Plan {
     Step add(String verb, List<Integer> from, Action action, StepTypes types, Object... functions) {
         List<Integer> asked = new ArrayList<>();
         for (Map.Entry<Integer, Lookup<?, ?>> lookup : lookups.entrySet()) {
-            if (Captures.mayAsk(functions, lookup.getValue())) {
+            if (CapturedLookups.mayAsk(functions, lookup.getValue())) {
                 asked.add(lookup.getKey());
                 looseEnds.remove(lookup.getValue());
             }

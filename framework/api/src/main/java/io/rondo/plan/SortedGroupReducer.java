@@ -55,7 +55,7 @@ final class SortedGroupReducer implements Reducer<Object, Object, Object, Object
         private boolean cut;
 
         private boolean iterated;
-        /** It is kept, since the reducer may catch it. */
+        /** A failure of the test of splitWhen. It is thrown again, since the reducer may have caught it. */
         private IllegalStateException failure;
 
         Parts(Iterator<Object> values) {

@@ -2,7 +2,7 @@ package io.rondo.plan;
 
 import io.rondo.api.Input;
 
-/** A source of files that knows more of its types than their classes, since a job has written them. */
+/** Files that an earlier job has written, so that the type arguments of their records are known too. */
 public interface TypedFiles {
     Input<?, ?> files();
 

@@ -21,7 +21,7 @@ record StagingTable(String name, Table<?> target) {
         }
     }
 
-    /** Also has the copy explained, which fails now if the user may not insert these columns. */
+    /** Creates the table. It also runs EXPLAIN on the later copy, to fail early if the user may not insert these columns. */
     void create(Session session) throws SQLException {
         String columns = Table.Column.list(target.columns(session));
         session.execute("CREATE TABLE IF NOT EXISTS " + name + " AS SELECT 0::bigint AS rondo_attempt, " + columns

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** A table and the record class of its rows. */
 record Table<R>(String name, RowType<R> type, List<ScalarType> scalars) {
     /**
-     * A column that a component has.
+     * The column of a record's component.
      *
      * @param quoted its name in statements
      * @param stored the class in which the driver is asked for its values

@@ -51,7 +51,7 @@ final class FailureReports {
             code = "cancelled";
             message = "The attempt was cancelled.";
         } else if (cause instanceof ConnectorFailure failed) {
-            kind = failed.mayPass() ? ErrorKind.RETRYABLE : ErrorKind.USER;
+            kind = failed.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER;
             code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";
             message = failed.isRefusal()
                     ? failed.getMessage()

@@ -23,7 +23,7 @@ public final class JobLoaders implements AutoCloseable {
     private record Key(String workflow, List<Artifact> jars) {}
 
     private final Map<Key, URLClassLoader> kept = new LinkedHashMap<>(MAX_KEPT, 1, true);
-    /** Being kept counts as one use. */
+    /** The reference count of each loader: one for each job that uses it, and one while it is in {@link #kept}. */
     private final Map<URLClassLoader, Integer> uses = new HashMap<>();
 
     /** Returns a loader of the job's jars, which are at {@code urls}. The caller releases it. */

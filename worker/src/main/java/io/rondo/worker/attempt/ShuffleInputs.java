@@ -26,18 +26,18 @@ final class ShuffleInputs implements AutoCloseable {
     private final RunningAttempt attempt;
     private final StageGraph graph;
     private final StageNumbers numbers;
-    private final ShuffleReader fetcher;
+    private final ShuffleReader reader;
     private final List<ReduceInput<?, ?>> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
 
     private int fetched;
 
-    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, ShuffleReader fetcher) {
+    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, ShuffleReader reader) {
         this.attempt = attempt;
         this.graph = graph;
         this.numbers = new StageNumbers(graph);
-        this.fetcher = fetcher;
+        this.reader = reader;
         this.senders = stage.reads().stream()
                 .mapToInt(read -> graph.stages().get(read).tasks())
                 .sum();
@@ -58,12 +58,12 @@ final class ShuffleInputs implements AutoCloseable {
         Work before = attempt.timer().switchTo(Work.FETCHING);
         ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(
                 attempt.id(), numbers.of(sender), sender.tasks(), sender.firstSegment(shuffle) + partition);
-        List<SegmentSource> sources = fetcher.fetch(wanted, attempt::report, progress);
+        List<SegmentSource> sources = reader.fetch(wanted, attempt::report, progress);
         attempt.timer().switchTo(before);
         return sources;
     }
 
-    /** The master takes an attempt for waiting only while its progress is not above that of fetching. */
+    /** Reports at most {@link Progress#FETCHING}, from which the master knows that the attempt still fetches. */
     private void reportFetched(int tasks) {
         attempt.reportProgress(
                 Progress.FETCHING * ((double) Math.min(tasks, senders) / Math.max(1, senders)), attempt::times);
@@ -100,12 +100,12 @@ final class ShuffleInputs implements AutoCloseable {
     }
 
     byte[] choice(Stage planning) {
-        return fetcher.choice(attempt.id().job(), numbers.of(planning));
+        return reader.choice(attempt.id().job(), numbers.of(planning));
     }
 
     /** See {@link ShuffleReader#share}. */
     double share() {
-        return fetcher.share();
+        return reader.share();
     }
 
     /** Throws an earlier failure to read groups. It has passed through user code, but is not that code's failure. */
@@ -117,7 +117,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     /** A failure may come from a damaged map output that was read in place; then its task must run again. */
     Exception cause(IOException failure) {
-        int damaged = attempt.cancelled() ? 0 : fetcher.reportDamagedOutputs(attempt.id(), attempt::report);
+        int damaged = attempt.cancelled() ? 0 : reader.reportDamagedOutputs(attempt.id(), attempt::report);
         return damaged == 0
                 ? failure
                 : new RondoException(
@@ -130,7 +130,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (fetcher) {
+        try (reader) {
             for (ReduceInput<?, ?> groups : opened) {
                 groups.close();
             }

@@ -35,7 +35,7 @@ final class TaskAttempt implements TaskHost {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobCode code;
-    private final AttemptServices environment;
+    private final AttemptServices services;
     private final StageGraph graph;
     private final Stage stage;
     private final Operator head;
@@ -50,20 +50,20 @@ final class TaskAttempt implements TaskHost {
     private TaskInput input;
     private MapOutputFile mapOutput;
 
-    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptServices environment) {
+    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptServices services) {
         this.attempt = attempt;
         this.id = attempt.id();
         this.code = code;
-        this.environment = environment;
+        this.services = services;
         this.graph = code.graph();
         this.stage = new StageNumbers(graph).stage(id.stage());
         this.head = graph.head(stage, id.task());
         this.views = PassThrough.possible(graph, head);
-        this.scratch = environment.scratch().resolve(id.job());
-        this.memory = environment.memory().open();
-        this.shuffles = new ShuffleInputs(attempt, graph, stage, environment.openShuffles(scratch, memory));
+        this.scratch = services.scratch().resolve(id.job());
+        this.memory = services.memory().open();
+        this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
         this.outputs = new AttemptOutputs(
-                attempt, graph, code.submission(), environment.store(), environment.storages(), scratch);
+                attempt, graph, code.submission(), services.store(), services.storages(), scratch);
         this.context = new AttemptContext(attempt, code, outputs);
     }
 
@@ -85,7 +85,7 @@ final class TaskAttempt implements TaskHost {
             return new PartitionInput(this, receive, shuffles);
         }
         InputSplit split = code.file().splits().get(graph.split(stage, id.task()));
-        return new SplitInput(this, graph.plan().inputs().get(split.input()), split, environment.storages());
+        return new SplitInput(this, graph.plan().inputs().get(split.input()), split, services.storages());
     }
 
     private Report runPipeline() throws Exception {
@@ -111,7 +111,7 @@ final class TaskAttempt implements TaskHost {
             Files.deleteIfExists(scratch().resolve(id.name()));
         }
         DataSettings settings =
-                new DataSettings(environment.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
+                new DataSettings(services.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
         return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
     }
 
@@ -134,7 +134,7 @@ final class TaskAttempt implements TaskHost {
         ChunkRef manifest = null;
         if (!stage.outputs().isEmpty()) {
             counters.put("rondo.output-records", records(written));
-            manifest = environment.keep(outputs.prepare(counters));
+            manifest = services.keep(outputs.prepare(counters));
         }
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
         if (output == null) {
@@ -153,9 +153,9 @@ final class TaskAttempt implements TaskHost {
      * removal or this one finds the output.
      */
     private void register(MapOutput output) {
-        environment.mapOutputs().add(id, output);
+        services.mapOutputs().add(id, output);
         if (attempt.cancelled()) {
-            environment.mapOutputs().drop(id);
+            services.mapOutputs().drop(id);
             attempt.checkCancelled();
         }
     }
@@ -193,7 +193,7 @@ final class TaskAttempt implements TaskHost {
      * in the order that the submission has fixed.
      */
     DataSettings reserveMerge(Shuffle shuffle) {
-        DataSettings settings = new DataSettings(environment.memory().equalShare() / 2, scratch, memory);
+        DataSettings settings = new DataSettings(services.memory().equalShare() / 2, scratch, memory);
         if (shuffle.format().fold().isPresent() && !stage.sends().isEmpty()) {
             settings = settings.fixedBy(graph.sizes());
         }
@@ -201,10 +201,10 @@ final class TaskAttempt implements TaskHost {
         return settings;
     }
 
-    /** How many threads may fold the task's partition. Counters and lookups serve only the task's own. */
+    /** How many threads may fold the task's partition. It is one if the task has a map output, whose bytes must be repeatable, or if the plan has counters or lookups, which work only on the task's thread. */
     int mergeThreads() {
         return stage.sends().isEmpty() && !graph.plan().binding().used()
-                ? environment.memory().slots()
+                ? services.memory().slots()
                 : 1;
     }
 

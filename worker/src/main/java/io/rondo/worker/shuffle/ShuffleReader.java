@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Brings one attempt what earlier stages have left. For the attempt's thread. */
+/** Fetches the map outputs and choices of earlier stages for one attempt. For the attempt's thread. */
 public interface ShuffleReader extends Closeable {
     /**
      * The segments that an attempt wants of one stage.

@@ -20,9 +20,9 @@ import java.util.function.UnaryOperator;
 /**
  * How one {@link Aggregate} is computed. None of its functions is given null.
  *
- * @param start makes a state of a result of the aggregate's function
+ * @param start makes the state of a single value, which the aggregate's function has extracted
  * @param states encodes states, and null
- * @param ofNothing the result without any state
+ * @param ofNothing the result if all values were null
  * @param type of the result
  */
 record Statistic(

@@ -29,7 +29,7 @@ public sealed interface Action {
     record Union() implements Action {}
 
     /**
-     * Brings equal keys together, in their order.
+     * Shuffles the records: partitions them, and sorts each partition by key.
      *
      * @param reducer empty if the records are passed on as they are
      */

@@ -6,7 +6,7 @@ import java.util.List;
  * A step of a plan. One method of the API may make several: {@code count} maps each value to 1, and gathers with a fold.
  *
  * @param id its place in the plan, the same on every machine
- * @param verb the method that made it, for people
+ * @param verb the name of the API's method that made it, such as {@code filter}
  * @param inputs the steps whose records it takes
  * @param lookups the {@link Action.Broadcast} steps whose tables its functions may ask
  * @param types of the records that it leaves

@@ -35,7 +35,7 @@ public final class ConnectorFailure extends RuntimeException {
     }
 
     /** Whether the other system may have failed for a time. Unchecked exceptions are taken for faults of the code. */
-    public boolean mayPass() {
+    public boolean isTransient() {
         return !(getCause() instanceof RuntimeException) || getCause() instanceof UncheckedIOException;
     }
 }

@@ -23,14 +23,14 @@ import java.util.Map;
  * file takes megabytes. When the buffer is full, each directory's records go to a temporary file as one block.
  */
 final class DirectoryBuffer implements Closeable {
-    /** A task's manifest lists its files, and has a limited size. */
+    /** Each directory adds a file to the task's manifest, whose size is limited. */
     static final int MAX_DIRECTORIES = 10_000;
 
     private static final int MAX_BYTES = 8 << 20;
     private static final int FIRST_CAPACITY = 64;
 
-    private final HeldObjects keys;
-    private final HeldObjects values;
+    private final ObjectEncoding keys;
+    private final ObjectEncoding values;
     private final Path scratch;
     private final Map<String, Directory> directories = new LinkedHashMap<>();
     private long buffered;
@@ -38,8 +38,8 @@ final class DirectoryBuffer implements Closeable {
     private FileChannel file;
 
     DirectoryBuffer(StepTypes types, Path scratch) {
-        this.keys = new HeldObjects(types.keys());
-        this.values = new HeldObjects(types.values());
+        this.keys = new ObjectEncoding(types.keys());
+        this.values = new ObjectEncoding(types.values());
         this.scratch = scratch;
     }
 

@@ -32,32 +32,32 @@ final class GraphDraft {
     }
 
     /** Begins a stage. */
-    Placed begin(Step step, Operation head, Stage.Kind kind, int tasks) {
+    PlacedOperator begin(Step step, Operation head, Stage.Kind kind, int tasks) {
         StageDraft stage = new StageDraft(kind, operators.size(), tasks);
         stages.add(stage);
         return place(step, head, Set.of(stage));
     }
 
     /** Adds an operator to the stages of its inputs. */
-    Placed add(Step step, Operation operation, Placed... inputs) {
+    PlacedOperator add(Step step, Operation operation, PlacedOperator... inputs) {
         Set<StageDraft> all = new LinkedHashSet<>();
-        for (Placed input : inputs) {
+        for (PlacedOperator input : inputs) {
             operators.get(input.operator()).consumers().add(operators.size());
             all.addAll(input.stages());
         }
         return place(step, operation, all);
     }
 
-    private Placed place(Step step, Operation operation, Set<StageDraft> where) {
+    private PlacedOperator place(Step step, Operation operation, Set<StageDraft> where) {
         operators.add(new Operator(operators.size(), step, operation, new ArrayList<>()));
         for (StageDraft stage : where) {
             stage.steps.add(step.verb());
         }
-        return new Placed(operators.size() - 1, where, null);
+        return new PlacedOperator(operators.size() - 1, where, null);
     }
 
     /** Sends records to a shuffle without key ranges, or returns an equal one that they are sent to already. */
-    Shuffle send(Step step, Placed records, ShuffleFormat format, int partitions) {
+    Shuffle send(Step step, PlacedOperator records, ShuffleFormat format, int partitions) {
         for (int consumer : operators.get(records.operator()).consumers()) {
             if (operators.get(consumer).operation() instanceof Operation.Send sent
                     && sent.shuffle().partitions() == partitions
@@ -70,7 +70,7 @@ final class GraphDraft {
     }
 
     Shuffle send(
-            Step step, Placed records, ShuffleFormat format, int partitions, List<byte[]> boundaries, int planner) {
+            Step step, PlacedOperator records, ShuffleFormat format, int partitions, List<byte[]> boundaries, int planner) {
         Shuffle shuffle = new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner);
         senders.add(add(step, new Operation.Send(shuffle), records).stages());
         for (StageDraft stage : records.stages()) {
@@ -80,12 +80,12 @@ final class GraphDraft {
     }
 
     /** Begins a stage that passes on the records of a shuffle. */
-    Placed receive(Step step, Shuffle shuffle) {
+    PlacedOperator receive(Step step, Shuffle shuffle) {
         return receive(step, passing(shuffle), Stage.Kind.REDUCE);
     }
 
-    Placed receive(Step step, Operation.Receive receive, Stage.Kind kind) {
-        Placed head = begin(step, receive, kind, receive.shuffle().partitions());
+    PlacedOperator receive(Step step, Operation.Receive receive, Stage.Kind kind) {
+        PlacedOperator head = begin(step, receive, kind, receive.shuffle().partitions());
         read(head, receive.shuffle());
         return head.sortedAs(receive.code() == Action.Code.KEEPS_KEYS ? receive.shuffle() : null);
     }
@@ -95,17 +95,17 @@ final class GraphDraft {
     }
 
     /** Lets each task of an operator's stage take its partition of a shuffle. */
-    void read(Placed reader, Shuffle shuffle) {
+    void read(PlacedOperator reader, Shuffle shuffle) {
         for (StageDraft stage : reader.stages()) {
             stage.reads.addAll(senders(shuffle));
         }
     }
 
     /** Adds a planning stage, and returns its first operator. Statistics are records of bytes and a number. */
-    Placed plan(Step step, Placed statistics, Operation choose) {
+    PlacedOperator plan(Step step, PlacedOperator statistics, Operation choose) {
         ShuffleFormat format =
                 ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)));
-        Placed head = receive(step, passing(send(step, statistics, format, 1)), Stage.Kind.PLAN);
+        PlacedOperator head = receive(step, passing(send(step, statistics, format, 1)), Stage.Kind.PLAN);
         add(step, choose, head);
         return head;
     }
@@ -114,7 +114,7 @@ final class GraphDraft {
      * Holds records in a shuffle for a stage of their own, which may wait for their present stages. Computing them a second
      * time would count them twice.
      */
-    Placed hold(Step step, Placed records, Codec<Object> pairs, int partitions) {
+    PlacedOperator hold(Step step, PlacedOperator records, Codec<Object> pairs, int partitions) {
         ShuffleFormat format = new ShuffleFormat(
                 Codecs.key(DataType.of(Integer.class)),
                 pairs,

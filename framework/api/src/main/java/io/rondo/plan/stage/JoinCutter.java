@@ -30,7 +30,7 @@ final class JoinCutter {
         this.partitions = sizes.steps().get(step.id()).partitions();
     }
 
-    Placed place(Action.Join join, Placed left, Placed right) {
+    PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
         // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
         boolean swap = join.type() != JoinType.LEFT && estimate(0) < estimate(1);
         return swap ? choose(join.swapped(), right, left) : choose(join, left, right);
@@ -40,7 +40,7 @@ final class JoinCutter {
         return sizes.steps().get(step.inputs().get(side)).bytes();
     }
 
-    private Placed choose(Action.Join join, Placed left, Placed right) {
+    private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
         if (step.lookups().isEmpty()) { // otherwise it gets a new stage, which can wait for any lookup
             if (canMergeInto(left, right, join.left())) {
                 return merge(join, left, right);
@@ -57,8 +57,8 @@ final class JoinCutter {
         return merge(join, shuffled(join, left), right);
     }
 
-    /** A stage with much fewer tasks than the join needs would take longer than a shuffle. */
-    private boolean canMergeInto(Placed sorted, Placed other, ShuffleFormat format) {
+    /** Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of the tasks that the join would get; otherwise a new shuffle is faster. */
+    private boolean canMergeInto(PlacedOperator sorted, PlacedOperator other, ShuffleFormat format) {
         Shuffle shuffle = sorted.sortedBy();
         return shuffle != null
                 && shuffle.format().hashesLike(format)
@@ -66,32 +66,33 @@ final class JoinCutter {
                 && StageDraft.mayWait(sorted.stages(), other.stages());
     }
 
-    private Placed shuffled(Action.Join join, Placed left) {
+    private PlacedOperator shuffled(Action.Join join, PlacedOperator left) {
         return graph.receive(step, graph.send(step, left, join.left(), partitions));
     }
 
-    private Placed merge(Action.Join join, Placed sorted, Placed right) {
+    private PlacedOperator merge(Action.Join join, PlacedOperator sorted, PlacedOperator right) {
         Shuffle shuffle =
                 graph.send(step, right, join.right(), sorted.sortedBy().partitions());
         graph.read(sorted, shuffle);
         return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
     }
 
-    private Placed adaptive(Action.Join join, Placed left, Placed right) {
+    /** Adds both a broadcast join and a sort-merge join, and the planning stage that chooses one of them. */
+    private PlacedOperator adaptive(Action.Join join, PlacedOperator left, PlacedOperator right) {
         Shuffle table = graph.send(step, right, join.right(), partitions); // a merge takes the same shuffle
-        Placed planner = graph.plan(
+        PlacedOperator planner = graph.plan(
                 step, graph.add(step, new Operation.Measure(join.right()), right), new Operation.ChooseJoin());
         left.await(planner.stages());
         left.await(right.stages());
-        Placed hashed =
+        PlacedOperator hashed =
                 graph.add(step, new Operation.HashJoin(join, table), when(planner, JoinStrategy.BROADCAST, left));
-        Placed merged = merge(join, shuffled(join, when(planner, JoinStrategy.SORT_MERGE, left)), right);
+        PlacedOperator merged = merge(join, shuffled(join, when(planner, JoinStrategy.SORT_MERGE, left)), right);
         merged.await(planner.stages());
         merged.stages().forEach(stage -> stage.planner = planner.operator());
         return graph.add(step, new Operation.Union(), hashed, merged);
     }
 
-    private Placed when(Placed planner, JoinStrategy strategy, Placed records) {
+    private PlacedOperator when(PlacedOperator planner, JoinStrategy strategy, PlacedOperator records) {
         return graph.add(step, new Operation.When(planner.operator(), strategy), records);
     }
 }

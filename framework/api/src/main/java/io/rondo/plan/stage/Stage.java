@@ -7,12 +7,12 @@ import java.util.List;
  *
  * @param index its place among the job's stages; each comes after those that it reads or awaits
  * @param heads the operator with which its tasks begin; in a map stage, one for each input, in the order of their splits
- * @param steps says for people what it does
+ * @param steps the names of its steps, for display
  * @param reads the stages that send a shuffle of which each task takes a partition
  * @param awaits the planning stages whose choice its tasks need, and the stages whose records they need as a table
  * @param sends the shuffles whose partitions a task's map output has, in this order
  * @param outputs the plan's outputs that its tasks may write to
- * @param planner the first operator of the planning stage that may make it needless, or {@link Operator#NONE}
+ * @param planner the first operator of the planning stage that may skip it, or {@link Operator#NONE}
  */
 public record Stage(
         int index,

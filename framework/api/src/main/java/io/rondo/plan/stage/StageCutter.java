@@ -25,12 +25,12 @@ final class StageCutter {
     private final GraphDraft graph = new GraphDraft();
     private final Map<Integer, Shuffle> lookups = new TreeMap<>();
     /** The operator that leaves each step's records. */
-    private final Placed[] results;
+    private final PlacedOperator[] results;
 
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
-        this.results = new Placed[plan.steps().size()];
+        this.results = new PlacedOperator[plan.steps().size()];
     }
 
     StageGraph cut() {
@@ -44,7 +44,7 @@ final class StageCutter {
         return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups);
     }
 
-    private Placed place(Step step) {
+    private PlacedOperator place(Step step) {
         Action action = step.action();
         if (action instanceof Action.Read read) {
             return graph.begin(
@@ -53,13 +53,13 @@ final class StageCutter {
                     Stage.Kind.MAP,
                     sizes.splits().get(read.input()));
         } else if (action instanceof Action.Each each) {
-            Placed input = withLookups(step);
-            Placed mapped = withNamedOutputs(graph.add(step, new Operation.Each(each), input), each.code());
+            PlacedOperator input = withLookups(step);
+            PlacedOperator mapped = withNamedOutputs(graph.add(step, new Operation.Each(each), input), each.code());
             return each.code() == Action.Code.KEEPS_KEYS ? mapped.sortedAs(input.sortedBy()) : mapped;
         } else if (action instanceof Action.Gather gather) {
             return gather(step, gather);
         } else if (action instanceof Action.Join join) {
-            Placed joined = new JoinCutter(graph, sizes, step).place(join, input(step, 0), input(step, 1));
+            PlacedOperator joined = new JoinCutter(graph, sizes, step).place(join, input(step, 0), input(step, 1));
             joined.await(tables(step));
             return joined;
         } else if (action instanceof Action.Broadcast broadcast) {
@@ -92,8 +92,8 @@ final class StageCutter {
     }
 
     /** The inputs of a union and of its inner unions, from left to right. */
-    private Placed[] united(Step union) {
-        Deque<Placed> found = new ArrayDeque<>();
+    private PlacedOperator[] united(Step union) {
+        Deque<PlacedOperator> found = new ArrayDeque<>();
         for (Deque<Integer> open = new ArrayDeque<>(union.inputs()); !open.isEmpty(); ) {
             int input = open.removeLast();
             if (results[input] == null) {
@@ -102,10 +102,10 @@ final class StageCutter {
                 found.addFirst(results[input]);
             }
         }
-        return found.toArray(Placed[]::new);
+        return found.toArray(PlacedOperator[]::new);
     }
 
-    private Placed input(Step step, int index) {
+    private PlacedOperator input(Step step, int index) {
         return results[step.inputs().get(index)];
     }
 
@@ -118,13 +118,13 @@ final class StageCutter {
         return stages;
     }
 
-    private Placed withLookups(Step step) {
+    private PlacedOperator withLookups(Step step) {
         return withLookups(step, plan.steps().get(step.inputs().get(0)).types()::pairs);
     }
 
     /** A step's input, in stages that wait for the step's lookups. */
-    private Placed withLookups(Step step, Supplier<Codec<Object>> pairs) {
-        Placed input = input(step, 0);
+    private PlacedOperator withLookups(Step step, Supplier<Codec<Object>> pairs) {
+        PlacedOperator input = input(step, 0);
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
             input = graph.hold(step, input, pairs.get(), heldPartitions(step, input));
@@ -134,14 +134,14 @@ final class StageCutter {
     }
 
     /** Records from one shuffle keep its partitions, which the program may have chosen. */
-    private int heldPartitions(Step step, Placed input) {
+    private int heldPartitions(Step step, PlacedOperator input) {
         StageDraft first = input.stages().iterator().next();
         return input.stages().size() == 1 && first.kind == Stage.Kind.REDUCE
                 ? first.tasks
                 : sizes.steps().get(step.id()).partitions();
     }
 
-    private Placed withNamedOutputs(Placed placed, Action.Code code) {
+    private PlacedOperator withNamedOutputs(PlacedOperator placed, Action.Code code) {
         for (int output = 0; code == Action.Code.USER && output < plan.outputs().size(); output++) {
             if (!plan.outputs().get(output).main()) {
                 for (StageDraft stage : placed.stages()) {
@@ -152,28 +152,28 @@ final class StageCutter {
         return placed;
     }
 
-    private Placed gather(Step step, Action.Gather gather) {
+    private PlacedOperator gather(Step step, Action.Gather gather) {
         ShuffleFormat format = gather.format();
         int partitions = sizes.partitions(step.id(), format);
-        Placed input = format.callsFunctions() ? withLookups(step, format::pairs) : input(step, 0);
+        PlacedOperator input = format.callsFunctions() ? withLookups(step, format::pairs) : input(step, 0);
         Shuffle shuffle = format.totalOrder() && partitions > 1
                 ? sendInRanges(step, input, format, partitions)
                 : graph.send(step, input, format, partitions);
-        Placed received =
+        PlacedOperator received =
                 graph.receive(step, new Operation.Receive(shuffle, gather.reducer(), gather.code()), Stage.Kind.REDUCE);
         received.await(tables(step));
         return withNamedOutputs(received, gather.code());
     }
 
     /** If the client could not sample the keys, the records are held until a planning task has chosen the ranges. */
-    private Shuffle sendInRanges(Step step, Placed input, ShuffleFormat format, int partitions) {
+    private Shuffle sendInRanges(Step step, PlacedOperator input, ShuffleFormat format, int partitions) {
         List<byte[]> boundaries = sizes.steps().get(step.id()).boundaries();
         if (!boundaries.isEmpty()) {
             return graph.send(step, input, format, partitions, boundaries, Operator.NONE);
         }
-        Placed sample = graph.add(step, new Operation.Sample(format, partitions), input);
-        Placed planner = graph.plan(step, sample, new Operation.ChooseRanges(partitions));
-        Placed held = graph.hold(step, input, format.pairs(), partitions);
+        PlacedOperator sample = graph.add(step, new Operation.Sample(format, partitions), input);
+        PlacedOperator planner = graph.plan(step, sample, new Operation.ChooseRanges(partitions));
+        PlacedOperator held = graph.hold(step, input, format.pairs(), partitions);
         held.await(planner.stages());
         held.await(tables(step));
         return graph.send(step, held, format, partitions, List.of(), planner.operator());

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * for. The task's number is the seed, so each attempt takes the same sample.
  */
 final class KeyReservoir implements Mapper<Object, Object, Object, Object> {
-    /** With so many, the sizes of the ranges differ by some percent. */
+    /** With this many samples for each range, the sizes of the ranges differ by some percent. */
     private static final int SAMPLES_PER_RANGE = 500;
     /** The planning task keeps all samples in memory. */
     private static final int MAX_SAMPLES = 100_000;

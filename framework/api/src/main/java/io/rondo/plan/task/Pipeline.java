@@ -234,7 +234,7 @@ public final class Pipeline implements AutoCloseable {
     /**
      * The choice of a planning task, after its last record.
      *
-     * @param maxBytes some thousands at least; a total order gets fewer ranges if its boundaries take more
+     * @param maxBytes the limit of the encoded choice, at least a few thousand; a total order gets fewer ranges if its boundaries take more
      */
     public byte[] choice(int maxBytes) {
         return planning.choose(maxBytes);

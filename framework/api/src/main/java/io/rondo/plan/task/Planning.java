@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Takes what {@link TableSize} or {@link KeyReservoir} have emitted in all tasks, and makes a choice. */
 final class Planning implements Emitter<Object, Object> {
-    /** The tables of a job's joins may take one part in so many of a task process's heap. */
+    /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;
 
     private final StageGraph graph;

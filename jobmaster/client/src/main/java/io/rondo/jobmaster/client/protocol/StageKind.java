@@ -9,7 +9,7 @@ import java.util.Locale;
 public enum StageKind {
     /** Each task reads a split of a source. */
     MAP,
-    /** Each task reads a partition of one or two shuffles. */
+    /** Each task reads a partition of one or more shuffles. */
     REDUCE,
     /** Commit work for outputs outside of Rondo's store. A job has one such stage. */
     OUTPUT,

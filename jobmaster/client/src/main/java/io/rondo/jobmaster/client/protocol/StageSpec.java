@@ -7,7 +7,7 @@ import java.util.List;
  * unless it is a planning stage.
  *
  * @param number see {@link StageKind}
- * @param steps says for people what it does: {@code read, map, fold}
+ * @param steps the names of its steps, for display: {@code read, map, fold}
  * @param reads the stages of whose map outputs each task fetches a partition; it may start before they are complete
  * @param awaits the stages that must be complete before a task starts: planning stages, and those whose map outputs
  *     each task may fetch as a whole

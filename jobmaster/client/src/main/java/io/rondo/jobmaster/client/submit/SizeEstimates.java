@@ -18,12 +18,13 @@ public final class SizeEstimates {
     private static final long MIN_FOLD_BUFFER = 2 << 20;
 
     private static final long MAX_FOLD_BUFFER = 256 << 20;
-    /** Tasks in this process take one part in so many of their share of the heap for a fold's keys. */
+    /** Tasks in this process take a thirtieth of their share of the heap for a fold's keys. */
     private static final int HEAP_DIVISOR = 30;
 
     /** So many open segments take 16 MiB, which small workers have too. */
     private static final int MERGE_WIDTH = 64;
 
+    // A filter is assumed to leave half of its input, and a fold a tenth.
     private static final int FILTER_DIVISOR = 2;
     private static final int FOLD_DIVISOR = 10;
 

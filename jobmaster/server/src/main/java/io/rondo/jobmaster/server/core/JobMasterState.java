@@ -249,18 +249,18 @@ final class JobMasterState {
     }
 
     /** The stages of all jobs whose map outputs are needed. */
-    Stream<StageOf> neededStages() {
-        List<StageOf> all = new ArrayList<>();
-        active().forEach(job -> job.needed().forEach(stage -> all.add(new StageOf(job.id(), stage.number()))));
+    Stream<StageId> neededStages() {
+        List<StageId> all = new ArrayList<>();
+        active().forEach(job -> job.needed().forEach(stage -> all.add(new StageId(job.id(), stage.number()))));
         return all.stream();
     }
 
-    StageTasks tasks(StageOf stage) {
+    StageTasks tasks(StageId stage) {
         return job(stage.job()).tasks(stage.number());
     }
 
     /** The attempts of a stage whose map outputs these workers hold. Searched for as far as they are used. */
-    Stream<Attempt> outputsAt(Set<String> workers, StageOf stage) {
+    Stream<Attempt> outputsAt(Set<String> workers, StageId stage) {
         int count = workers.stream()
                 .mapToInt(worker -> atWorkers.outputs(worker, stage))
                 .sum();

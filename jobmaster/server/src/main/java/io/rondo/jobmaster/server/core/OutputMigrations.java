@@ -44,7 +44,7 @@ final class OutputMigrations {
         long busy = orders.values().stream()
                 .filter(order -> order.target().equals(target.id()))
                 .count();
-        for (StageOf stage : state.neededStages().toList()) {
+        for (StageId stage : state.neededStages().toList()) {
             if (waiting(stage) > 0) {
                 PrimitiveIterator.OfInt done = state.tasks(stage).all(Condition.DONE);
                 while (done.hasNext() && busy + toCopy.size() < MAX_CONCURRENT_COPIES) {
@@ -60,7 +60,7 @@ final class OutputMigrations {
     }
 
     /** The number of a stage's outputs that must be copied and for which there is no order. */
-    private long waiting(StageOf stage) {
+    private long waiting(StageId stage) {
         int held = 0;
         for (String worker : state.draining()) {
             held += workers.find(worker) == null ? 0 : state.atWorkers().outputs(worker, stage);
@@ -69,7 +69,7 @@ final class OutputMigrations {
                 ? 0
                 : held
                         - orders.keySet().stream()
-                                .filter(map -> StageOf.attempt(map).equals(stage))
+                                .filter(map -> StageId.of(map).equals(stage))
                                 .count();
     }
 

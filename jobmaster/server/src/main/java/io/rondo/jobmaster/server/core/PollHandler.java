@@ -110,7 +110,7 @@ final class PollHandler {
     }
 
     /** Lost outputs. Nearly always there are none, and then only the maps that the worker lists are looked at. */
-    private Stream<JobRecord> lost(StageOf stage, WorkerProtocol.Poll poll, long now) {
+    private Stream<JobRecord> lost(StageId stage, WorkerProtocol.Poll poll, long now) {
         BitSet here = outputsHere(stage, poll);
         return here.cardinality() == state.atWorkers().outputs(poll.worker(), stage)
                 ? Stream.of()
@@ -126,7 +126,7 @@ final class PollHandler {
     }
 
     /** The tasks of a stage whose outputs should be at the worker and are. */
-    private BitSet outputsHere(StageOf stage, WorkerProtocol.Poll poll) {
+    private BitSet outputsHere(StageId stage, WorkerProtocol.Poll poll) {
         StageTasks tasks = state.tasks(stage);
         BitSet here = new BitSet();
         for (HeldOutputs held : poll.held()) {
@@ -138,7 +138,7 @@ final class PollHandler {
             }
         }
         for (AttemptId id : poll.running()) {
-            if (StageOf.attempt(id).equals(stage) && isOutputAt(poll.worker(), tasks.find(id.task()), id.attempt())) {
+            if (StageId.of(id).equals(stage) && isOutputAt(poll.worker(), tasks.find(id.task()), id.attempt())) {
                 here.set(id.task());
             }
         }

@@ -52,7 +52,7 @@ final class PollWakeups {
     private final class RecordScan {
         private final Set<String> jobs = new TreeSet<>();
         private final Set<String> woken = new TreeSet<>(state.draining());
-        private final Map<StageOf, Integer> finished = new HashMap<>();
+        private final Map<StageId, Integer> finished = new HashMap<>();
         /** Whether there are new tasks to run. */
         private boolean work;
 
@@ -76,7 +76,7 @@ final class PollWakeups {
             if (record instanceof MapFinished || record instanceof AttemptPrepared) {
                 AttemptId done = JobChanges.task(record);
                 addWorkerOf(done);
-                finished.merge(StageOf.attempt(done), 1, Integer::sum);
+                finished.merge(StageId.of(done), 1, Integer::sum);
             } else if (record instanceof AttemptEnded ended) {
                 addWorkerOf(ended.attempt());
                 work |= ended.end() != AttemptEnd.CANCELLED;
@@ -100,7 +100,7 @@ final class PollWakeups {
             }
         }
 
-        private void finished(StageOf stage, int more) {
+        private void finished(StageId stage, int more) {
             StageTasks tasks = state.tasks(stage);
             int before = tasks.count(Condition.DONE);
             int after = before + more;

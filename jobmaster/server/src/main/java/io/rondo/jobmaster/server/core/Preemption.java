@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class Preemption {
 
-    /** Tasks compute their progress, and 0.4 * 3 / 3 is more than 0.4. */
+    /** Allows for rounding errors in a task's progress: as doubles, 0.4 * 3 / 3 is more than 0.4. */
     private static final double ROUNDING = 1e-9;
 
     private Preemption() {}

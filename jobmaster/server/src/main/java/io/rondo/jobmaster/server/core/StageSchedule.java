@@ -33,7 +33,7 @@ final class StageSchedule {
         READY,
         /** Only stages that it reads are not complete, and those are ready. Its tasks may fetch what is there. */
         EARLY,
-        /** More than that is missing. */
+        /** A stage that it awaits is not complete, or it cannot start early beside one that it reads. */
         BLOCKED
     }
 

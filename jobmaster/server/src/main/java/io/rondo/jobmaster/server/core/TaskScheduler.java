@@ -100,7 +100,7 @@ final class TaskScheduler {
             int room =
                     readiness == Readiness.READY ? room(job, stage, worker, load) : earlyRoom(job, stage, worker, load);
             if (room > 0) {
-                load.add(new StageOf(job.id(), stage.number()), chooseTasks(job, stage.number(), worker, room, chosen));
+                load.add(new StageId(job.id(), stage.number()), chooseTasks(job, stage.number(), worker, room, chosen));
             }
             if (readiness == Readiness.READY && load.all() >= worker.slots() && !load.waits(job)) {
                 return; // hundreds of further stages may be ready

@@ -20,7 +20,7 @@ final class WorkerIndex {
     private final UndoSortedMap<String, Share> byWorker;
 
     /** The running attempts at one worker, and the number of map outputs there by stage. */
-    private record Share(UndoSortedMap<AttemptId, Attempt> running, UndoSortedMap<StageOf, Integer> outputs) {
+    private record Share(UndoSortedMap<AttemptId, Attempt> running, UndoSortedMap<StageId, Integer> outputs) {
         boolean isEmpty() {
             return running.isEmpty() && outputs.isEmpty();
         }
@@ -40,12 +40,12 @@ final class WorkerIndex {
     /** The number of map outputs there that the job needs. */
     int outputs(String worker, Job job) {
         return job.needed().stream()
-                .mapToInt(stage -> outputs(worker, new StageOf(job.id(), stage.number())))
+                .mapToInt(stage -> outputs(worker, new StageId(job.id(), stage.number())))
                 .sum();
     }
 
     /** The number of a stage's map outputs there, needed or not. */
-    int outputs(String worker, StageOf stage) {
+    int outputs(String worker, StageId stage) {
         Share share = byWorker.get(worker);
         return share == null ? 0 : share.outputs.getOrDefault(stage, 0);
     }
@@ -64,10 +64,10 @@ final class WorkerIndex {
         after.running().forEach(attempt -> share(attempt.worker()).running.put(attempt.id(), attempt));
         if (job.graph().leavesOutputs(stage)) {
             if (before.done()) {
-                count(before.result().worker(), new StageOf(job.id(), stage), -1);
+                count(before.result().worker(), new StageId(job.id(), stage), -1);
             }
             if (after.done()) {
-                count(after.result().worker(), new StageOf(job.id(), stage), 1);
+                count(after.result().worker(), new StageId(job.id(), stage), 1);
             }
         }
     }
@@ -81,7 +81,7 @@ final class WorkerIndex {
                 job.tasks(stage)
                         .tasks(Condition.DONE)
                         .forEach(map -> outputs.merge(map.result().worker(), 1, Integer::sum));
-                outputs.forEach((worker, count) -> count(worker, new StageOf(job.id(), stage.number()), count));
+                outputs.forEach((worker, count) -> count(worker, new StageId(job.id(), stage.number()), count));
             }
         }
     }
@@ -102,7 +102,7 @@ final class WorkerIndex {
         }
     }
 
-    private void count(String worker, StageOf stage, int more) {
+    private void count(String worker, StageId stage, int more) {
         Share share = share(worker);
         int outputs = share.outputs.getOrDefault(stage, 0) + more;
         if (outputs == 0) {

@@ -16,14 +16,14 @@ import java.util.function.Predicate;
  * both do. So at most as many tasks wait as there are slots, and each of them leaves room for what it waits for.
  */
 final class WorkerLoad {
-    private final Map<StageOf, Integer> attempts = new HashMap<>();
+    private final Map<StageId, Integer> attempts = new HashMap<>();
 
     WorkerLoad(Collection<Attempt> running) {
-        running.forEach(attempt -> add(StageOf.attempt(attempt.id()), 1));
+        running.forEach(attempt -> add(StageId.of(attempt.id()), 1));
     }
 
-    /** Commit work takes no slot. */
-    void add(StageOf stage, int more) {
+    /** Counts further attempts of a stage. Commit work is left out, since it takes no slot. */
+    void add(StageId stage, int more) {
         if (more > 0 && StageKind.of(stage.number()) != StageKind.OUTPUT) {
             attempts.merge(stage, more, Integer::sum);
         }
@@ -35,7 +35,7 @@ final class WorkerLoad {
 
     /** The attempts of one stage. */
     int of(Job job, Stage stage) {
-        return attempts.getOrDefault(new StageOf(job.id(), stage.number()), 0);
+        return attempts.getOrDefault(new StageId(job.id(), stage.number()), 0);
     }
 
     /** The slots that a task of this stage cannot have. */
@@ -43,7 +43,7 @@ final class WorkerLoad {
         return count(other -> !shares(job, stage, other));
     }
 
-    /** Those of {@link #takenFor} that no maps take. */
+    /** Like {@link #takenFor}, without the slots of map tasks. */
     int takenByReducesFor(Job job, Stage stage) {
         return count(other -> StageKind.of(other.number()) != StageKind.MAP && !shares(job, stage, other));
     }
@@ -55,15 +55,15 @@ final class WorkerLoad {
                 > 0;
     }
 
-    private static boolean shares(Job job, Stage stage, StageOf other) {
+    private static boolean shares(Job job, Stage stage, StageId other) {
         return other.job().equals(job.id())
                 && (stage.reads().contains(other.number())
                         || job.graph().find(other.number()).reads().contains(stage.number()));
     }
 
-    private int count(Predicate<StageOf> counted) {
+    private int count(Predicate<StageId> counted) {
         int sum = 0;
-        for (Map.Entry<StageOf, Integer> stage : attempts.entrySet()) {
+        for (Map.Entry<StageId, Integer> stage : attempts.entrySet()) {
             sum += counted.test(stage.getKey()) ? stage.getValue() : 0;
         }
         return sum;

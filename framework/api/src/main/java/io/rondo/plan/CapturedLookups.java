@@ -15,20 +15,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds out which lookups a function may ask, so that its stage waits for no others. */
-final class Captures {
-    /** Beyond so many objects the answer is yes, since the search runs in each attempt. */
+final class CapturedLookups {
+    /** The search runs in each attempt, so it stops after this many objects and assumes that the lookup is used. */
     private static final int MAX_OBJECTS = 1_000;
 
     private final Lookup<?, ?> lookup;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private Captures(Lookup<?, ?> lookup) {
+    private CapturedLookups(Lookup<?, ?> lookup) {
         this.lookup = lookup;
     }
 
     /** Whether the lookup can be reached from the function's fields. True if some cannot be read. */
     static boolean mayAsk(Object function, Lookup<?, ?> lookup) {
-        return new Captures(lookup).reaches(function);
+        return new CapturedLookups(lookup).reaches(function);
     }
 
     private boolean reaches(Object object) {

@@ -7,9 +7,9 @@ import java.util.Set;
  *
  * @param sortedBy the shuffle whose partitions and order its records still have; null if there is none
  */
-record Placed(int operator, Set<StageDraft> stages, Shuffle sortedBy) {
-    Placed sortedAs(Shuffle shuffle) {
-        return new Placed(operator, stages, shuffle);
+record PlacedOperator(int operator, Set<StageDraft> stages, Shuffle sortedBy) {
+    PlacedOperator sortedAs(Shuffle shuffle) {
+        return new PlacedOperator(operator, stages, shuffle);
     }
 
     /** Lets the stages start only when others are complete. */

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Encodes keys or values that the same task reads again: by their declared type, or else each by its class. */
-final class HeldObjects {
+final class ObjectEncoding {
     private final boolean declared;
     private final List<Delimited<Object>> codecs = new ArrayList<>();
     private final Map<Class<?>, Integer> indexes = new HashMap<>();
 
-    HeldObjects(Supplier<DataType> type) {
-        StepTypes.known(type).flatMap(HeldObjects::codec).ifPresent(codecs::add);
+    ObjectEncoding(Supplier<DataType> type) {
+        StepTypes.known(type).flatMap(ObjectEncoding::codec).ifPresent(codecs::add);
         this.declared = !codecs.isEmpty();
     }
 
