@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Encodes a lambda with what it captures. A captured variable has lost its type arguments, so containers and records are
- * taken apart here, and each value in them goes through the codec of its own class.
+ * Encodes a lambda with what it captures. A captured variable has lost its type arguments, so containers and records
+ * are taken apart here, and each value in them goes through the codec of its own class.
  */
 final class CaptureWriter {
     private static final int MAX_DEPTH = 200;
@@ -222,7 +222,8 @@ final class CaptureWriter {
     private static IllegalPlan refusal(Object value, String why, Exception cause) {
         return new IllegalPlan(
                 "The lambda captures a " + value.getClass().getTypeName() + ", which cannot be sent to tasks. " + why
-                        + " Make it inside the lambda, or copy what is needed to local variables: a lambda that uses a field"
+                        + " Make it inside the lambda,"
+                        + " or copy what is needed to local variables: a lambda that uses a field"
                         + " captures the whole object.",
                 cause);
     }

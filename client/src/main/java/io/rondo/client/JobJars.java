@@ -36,7 +36,9 @@ final class JobJars implements AutoCloseable {
         this.embedded = embedded;
     }
 
-    /** The given jars and class directories, after that of the program unless it is among them or tasks see it anyway. */
+    /**
+     * The given jars and class directories, after that of the program unless it is among them or tasks see it anyway.
+     */
     List<Path> of(Class<?> program, List<Path> given) throws IOException {
         if (embedded && given.isEmpty() && isOnClassPath(program)) {
             return List.of();

@@ -17,12 +17,14 @@ public interface Jobs extends JobOptions<Jobs> {
     /** Runs a query, and keeps its records with their types for the jobs that follow. */
     <K, V> Stored<K, V> store(Query<K, V> query) throws JobFailed, InterruptedException;
 
-    /** Runs a query, and returns its values: in their order if they are sorted. More than 64 MiB of records are refused. */
+    /**
+     * Runs a query, and returns its values: in their order if they are sorted. More than 64 MiB of records are refused.
+     */
     <K, V> List<V> collect(Query<K, V> query) throws JobFailed, InterruptedException;
 
     /**
-     * Refuses an output that exists and is not to be overwritten. A workflow calls this first, so that it does not learn
-     * it from its last job. Nothing is reserved.
+     * Refuses an output that exists and is not to be overwritten. A workflow calls this first, so that it does not
+     * learn it from its last job. Nothing is reserved.
      */
     void checkOutput(String path) throws JobFailed, InterruptedException;
 

@@ -19,8 +19,8 @@ import java.util.Objects;
 
 /**
  * The program of all jobs that are lambdas. The encoded lambda is an argument if it is small, and else a resource in a
- * jar of its own, so engines run it like any program. The client defines the decoded copy too, and so refuses what tasks
- * could not decode.
+ * jar of its own, so engines run it like any program. The client defines the decoded copy too, and so refuses what
+ * tasks could not decode.
  */
 final class LambdaProgram implements Program {
     static final String RESOURCE = "META-INF/rondo/lambda";

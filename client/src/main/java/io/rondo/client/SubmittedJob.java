@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows a job by long polls. They run on the client's threads, so that a wait can end while the cluster is silent. */
+/**
+ * Follows a job by long polls. They run on the client's threads, so that a wait can end while the cluster is silent.
+ */
 record SubmittedJob(Connection connection, String id) implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SubmittedJob.class);
     private static final long POLL_MILLIS = 1_000;

@@ -37,7 +37,8 @@ final class ChosenAttempts {
                     "non-deterministic",
                     "Spark ran a task again, as " + id.name()
                             + ", and it gave other records than before. Jobs must give the same"
-                            + " output for the same input: look for random numbers, the time, or the order of a HashMap.");
+                            + " output for the same input: look for random numbers,"
+ + " the time, or the order of a HashMap.");
         }
     }
 

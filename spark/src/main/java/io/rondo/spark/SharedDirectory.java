@@ -27,7 +27,8 @@ record SharedDirectory(FileSystem system, Path path) implements TemporaryDirecto
             if (!spark.getConf().contains(PARENT) && system.getUri().getScheme().equals("file")) {
                 throw RondoException.user(
                         "setting-missing",
-                        "The workflow stores records between its jobs. Name a directory that all executors see in Spark's setting "
+                        "The workflow stores records between its jobs."
+ + " Name a directory that all executors see in Spark's setting "
                                 + PARENT + ".");
             }
             Path path = system.makeQualified(new Path(parent, "rondo-client-" + UUID.randomUUID()));

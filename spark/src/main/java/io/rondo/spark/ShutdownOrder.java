@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.util.ShutdownHookManager;
 
 /**
- * Orders what happens after a signal. Spark and Hadoop's file systems stop in Hadoop's shutdown hooks, while the command kills
- * its jobs in a hook of its own and then halts. The jobs need both to clean up, and Spark must remove its files before the halt.
+ * Orders what happens after a signal. Spark and Hadoop's file systems stop in Hadoop's shutdown hooks, while the
+ * command kills its jobs in a hook of its own and then halts. The jobs need both to clean up, and Spark must remove its
+ * files before the halt.
  */
 final class ShutdownOrder implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 25;

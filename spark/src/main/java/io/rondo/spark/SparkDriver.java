@@ -24,7 +24,9 @@ import org.apache.spark.util.SerializableConfiguration;
 
 /** The application in Spark that all jobs of an engine share. Thread-safe. */
 final class SparkDriver implements AutoCloseable {
-    /** Spark finds classes by its threads' context class loader, and must not find Rondo's versions of its libraries. */
+    /**
+     * Spark finds classes by its threads' context class loader, and must not find Rondo's versions of its libraries.
+     */
     private static final ClassLoader SPARK_LOADER = StageRdd.class.getClassLoader();
 
     private final Closer parts = new Closer();

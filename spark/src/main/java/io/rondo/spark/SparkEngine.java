@@ -27,7 +27,8 @@ import java.util.Map;
 public final class SparkEngine implements Engine {
     private static final int MAX_HISTORY = 1_000;
     private static final String SEVERAL_OUTPUTS =
-            "On Spark each output appears whole, but several are not one decision: if this process dies between their renames, only some are there.";
+            "On Spark each output appears whole, but several are not one decision:"
+ + " if this process dies between their renames, only some are there.";
 
     private final Settings settings;
     private final SparkDriver driver = SparkDriver.start();
@@ -80,7 +81,8 @@ public final class SparkEngine implements Engine {
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
             throw RondoException.user(
                     "engine-unfit",
-                    "The job forbids speculative attempts, which Spark cannot stop for one job. Set spark.speculation=false.");
+                    "The job forbids speculative attempts, which Spark cannot stop for one job."
+ + " Set spark.speculation=false.");
         }
         submission.code().jars().forEach(driver::ship);
         return new PreparedJob(submission.outputs(), () -> start(planned, submission));
@@ -120,7 +122,8 @@ public final class SparkEngine implements Engine {
             throw RondoException.user(
                     "engine-unfit",
                     "The job writes to " + output.place()
-                            + ", and Spark has no journal for the commit of a sink. Write files, or run it without Spark.");
+                            + ", and Spark has no journal for the commit of a sink."
+ + " Write files, or run it without Spark.");
         }
         driver.storages().output(output.uri());
     }

@@ -26,8 +26,8 @@ import org.apache.spark.rdd.RDD;
 import org.apache.spark.util.CollectionAccumulator;
 
 /**
- * Has Spark compute the stages of one job. Each planning stage is a job of Spark, since its choice shapes what follows, and
- * all that remains is one more. Spark keeps shuffles between its jobs, so no stage runs twice. For one thread.
+ * Has Spark compute the stages of one job. Each planning stage is a job of Spark, since its choice shapes what follows,
+ * and all that remains is one more. Spark keeps shuffles between its jobs, so no stage runs twice. For one thread.
  */
 final class StageRun {
     private static final long POLL_MILLIS = 200;

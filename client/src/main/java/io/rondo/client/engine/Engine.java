@@ -27,21 +27,24 @@ public interface Engine extends AutoCloseable {
     Storage storage(String uri);
 
     /**
-     * Defines the request's instance of the program, and checks the job.
-     * The request's class loader is closed once the job has started; its jars stay until the
-     * job ends or the client is closed. Whoever defines the program must make a loader of these jars the thread's context
-     * class loader.
+     * Defines the request's instance of the program, and checks the job. The request's class loader is closed once the
+     * job has started; its jars stay until the job ends or the client is closed. Whoever defines the program must make
+     * a loader of these jars the thread's context class loader.
      */
     PreparedJob prepare(JobPreparation.Request request);
 
     /**
      * A job that does not run yet.
      *
-     * @param start starts the job and returns its id. It runs no user code on the calling thread, since the shutdown hook waits for it.
+     * @param start starts the job and returns its id. It runs no user code on the calling thread, since the shutdown
+     *     hook waits for it.
      */
     record PreparedJob(List<OutputTarget> outputs, Supplier<String> start) {}
 
-    /** The job's status as soon as its version is above {@code known}, or after {@code millis}. Versions are not negative. */
+    /**
+     * The job's status as soon as its version is above {@code known}, or after {@code millis}. Versions are not
+     * negative.
+     */
     JobStatus watch(String job, long known, long millis);
 
     /** Asks for a job's abort, and does not wait for it. Has no effect on a job that has ended. */

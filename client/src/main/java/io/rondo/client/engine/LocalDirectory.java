@@ -26,7 +26,10 @@ public final class LocalDirectory implements TemporaryDirectory {
     private static final String PREFIX = "rondo-client-";
     private static final String LOCK = "lock";
 
-    /** The prefix of this process's directories. It must not test their locks, since closing any channel to a file releases them. The prefix has the start time too, since containers reuse process ids. */
+    /**
+     * The prefix of this process's directories. It must not test their locks, since closing any channel to a file
+     * releases them. The prefix has the start time too, since containers reuse process ids.
+     */
     private static final String OWN = PREFIX + ProcessHandle.current().pid() + "-"
             + ProcessHandle.current()
                     .info()

@@ -60,9 +60,9 @@ final class ZooKeeperTls {
         if (bundle.isEmpty()) {
             return servers.filter(Tls::isSpokenAt)
                     .findFirst()
-                    .map(
-                            server -> "ZooKeeper at " + server
-                                    + " requires a certificate, and there is no zookeeper.pem in rondo.secrets. bin/secrets daemon makes one.");
+                    .map(server -> "ZooKeeper at " + server
+                            + " requires a certificate, and there is no zookeeper.pem in rondo.secrets."
+                            + " bin/secrets daemon makes one.");
         }
         try {
             Certificates.Version own = Certificates.load(bundle.get()).current();

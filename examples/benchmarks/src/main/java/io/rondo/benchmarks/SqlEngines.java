@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The commands of DuckDB and ClickHouse. Each takes part if its program is on the PATH, with the 2 GiB that all others get. */
+/**
+ * The commands of DuckDB and ClickHouse. Each takes part if its program is on the PATH, with the 2 GiB that all others
+ * get.
+ */
 final class SqlEngines {
     private static final String CSV = "header = false, auto_detect = false, quote = '', escape = ''";
 

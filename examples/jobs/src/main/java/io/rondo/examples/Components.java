@@ -11,8 +11,8 @@ import io.rondo.client.Workflow;
 
 /**
  * Finds the connected components of an {@link EdgeList}, whose directions are ignored. Each node gets the least name in
- * its component. In each round, the nodes whose label has changed offer it to their neighbours, so there are about as many
- * rounds as the graph's diameter.
+ * its component. In each round, the nodes whose label has changed offer it to their neighbours, so there are about as
+ * many rounds as the graph's diameter.
  */
 public final class Components implements Workflow {
     record Label(String name, boolean changed) {}

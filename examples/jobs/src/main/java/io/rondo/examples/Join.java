@@ -7,8 +7,8 @@ import io.rondo.api.Program;
 import io.rondo.api.Text;
 
 /**
- * Joins customers ({@code id TAB name}) with their orders ({@code id TAB order}), and writes {@code name TAB order}. The engine
- * chooses how; {@link ReduceSideJoin} does the same with mappers and a reducer.
+ * Joins customers ({@code id TAB name}) with their orders ({@code id TAB order}), and writes {@code name TAB order}.
+ * The engine chooses how; {@link ReduceSideJoin} does the same with mappers and a reducer.
  */
 public final class Join implements Program {
     @Override

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Groups the points of a CSV file with the columns x and y around at most k centres, by Lloyd's algorithm. It begins with
- * k different points, and ends when no centre moves, or after 100 rounds. A centre that loses all its points is dropped.
- * The centres live on the client and travel with each job.
+ * Groups the points of a CSV file with the columns x and y around at most k centres, by Lloyd's algorithm. It begins
+ * with k different points, and ends when no centre moves, or after 100 rounds. A centre that loses all its points is
+ * dropped. The centres live on the client and travel with each job.
  */
 public final class KMeans implements Workflow {
     private static final int MAX_ROUNDS = 100;

@@ -8,8 +8,8 @@ import io.rondo.api.Program;
 import io.rondo.api.Text;
 
 /**
- * Gives the same as {@link SecondarySort} by a fold. Each task keeps only the two latest readings of each station, so next to
- * nothing is shuffled.
+ * Gives the same as {@link SecondarySort} by a fold. Each task keeps only the two latest readings of each station, so
+ * next to nothing is shuffled.
  */
 public final class LatestReading implements Program {
     @Override
@@ -21,7 +21,10 @@ public final class LatestReading implements Program {
                 .write(Text.table(args.get(1)));
     }
 
-    /** The latest reading and the one before. A single reading stands for both, with the earliest possible day before it. */
+    /**
+     * The latest reading and the one before. A single reading stands for both, with the earliest possible day before
+     * it.
+     */
     record LastTwo(int day, long degrees, int dayBefore, long degreesBefore) {
         LastTwo plus(LastTwo other) {
             if (other.day > day) {

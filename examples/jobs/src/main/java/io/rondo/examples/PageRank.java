@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Ranks the pages of an {@link EdgeList}, for a given number of iterations or until no rank moves by more than 0.001.
- * Ranks begin at 1. A page gets 0.15, and 0.85 of what it receives; each page gives equal shares of its rank to its links.
- * A repeated link counts each time, and a page without links gives nothing.
+ * Ranks begin at 1. A page gets 0.15, and 0.85 of what it receives; each page gives equal shares of its rank to its
+ * links. A repeated link counts each time, and a page without links gives nothing.
  */
 public final class PageRank implements Workflow {
     private static final double DAMPING = 0.85;

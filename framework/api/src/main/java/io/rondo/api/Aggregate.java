@@ -1,8 +1,8 @@
 package io.rondo.api;
 
 /**
- * An aggregate function, such as a sum or a mean of a group's values. {@link Aggregates} makes them. For one of your own, map each value to a record
- * and fold these.
+ * An aggregate function, such as a sum or a mean of a group's values. {@link Aggregates} makes them. For one of your
+ * own, map each value to a record and fold these.
  *
  * @param of extracts from each value what is aggregated
  * @param <A> the result

@@ -3,8 +3,8 @@ package io.rondo.api;
 import io.rondo.api.Aggregate.Kind;
 
 /**
- * Aggregates for {@link Grouped#aggregate}, to be imported statically. As in SQL, they skip a function's results that are
- * null. If all are null, a count is 0 and any other aggregate is null.
+ * Aggregates for {@link Grouped#aggregate}, to be imported statically. As in SQL, they skip a function's results that
+ * are null. If all are null, a count is 0 and any other aggregate is null.
  */
 public final class Aggregates {
     private Aggregates() {}
@@ -25,8 +25,8 @@ public final class Aggregates {
     }
 
     /**
-     * The sum of ints, longs, floats, doubles, BigIntegers or BigDecimals, in their own type. An overflow of whole numbers
-     * fails the task. The last digits of a floating-point sum depend on how the input is split.
+     * The sum of ints, longs, floats, doubles, BigIntegers or BigDecimals, in their own type. An overflow of whole
+     * numbers fails the task. The last digits of a floating-point sum depend on how the input is split.
      */
     public static <V, N extends Number> Aggregate<V, N> sum(Function1<? super V, N> of) {
         return new Aggregate<>(Kind.SUM, of);

@@ -5,8 +5,8 @@ import io.rondo.api.io.Destination;
 /**
  * Records, each a key and a value, as a plan describes them; no data is read yet.
  *
- * <p>A dataset never changes: each step returns a new one, so the program goes on with what the step returns. A step that leads
- * to no {@link #write} is refused when the program has returned.
+ * <p>A dataset never changes: each step returns a new one, so the program goes on with what the step returns. A step
+ * that leads to no {@link #write} is refused when the program has returned.
  *
  * <p>Any number of steps may start from one dataset, and its records are still computed once. Functions take the value
  * and leave the key, unless their method says otherwise. Values may be null; keys that are grouped or joined may not.
@@ -58,16 +58,16 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     Dataset<Void, V> distinct();
 
     /**
-     * The records in the order of their keys, from the first part file to the last. The engine takes a sample of the keys,
-     * to give each reducer a range of about the same size. Lines, rows and distinct values have no keys to sort by; they need
-     * {@link #sortedBy}.
+     * The records in the order of their keys, from the first part file to the last. The engine takes a sample of the
+     * keys, to give each reducer a range of about the same size. Lines, rows and distinct values have no keys to sort
+     * by; they need {@link #sortedBy}.
      */
     @Override
     Dataset<K, V> sorted();
 
     /**
-     * Like {@link #sorted}, in the order of the function's results, null first. To sort by several fields, return a record;
-     * its components may be {@link io.rondo.api.codec.Descending}.
+     * Like {@link #sorted}, in the order of the function's results, null first. To sort by several fields, return a
+     * record; its components may be {@link io.rondo.api.codec.Descending}.
      */
     <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
 
@@ -82,8 +82,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     // Two datasets, by equal keys
 
     /**
-     * A result for each pair of values with equal keys, in no particular order. If one side turns out smaller than {@code
-     * rondo.broadcast-limit}, the engine may send it to every task of the other; otherwise both are sorted and merged.
+     * A result for each pair of values with equal keys, in no particular order. If one side turns out smaller than
+     * {@code rondo.broadcast-limit}, the engine may send it to every task of the other; otherwise both are sorted and
+     * merged.
      */
     <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
@@ -94,8 +95,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
     /**
-     * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number of
-     * times during the call, and need not fit into memory.
+     * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number
+     * of times during the call, and need not fit into memory.
      */
     <W, R> Dataset<K, R> cogroup(Dataset<K, W> other, Function2<Iterable<V>, Iterable<W>, R> result);
 
@@ -114,8 +115,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     Grouped<K, V> byKey();
 
     /**
-     * Groups the records by the first components of their key, which is a record. Within a group they are sorted by the other
-     * components.
+     * Groups the records by the first components of their key, which is a record. Within a group they are sorted by the
+     * other components.
      *
      * @param components the names of the key's first components, in their order
      */
@@ -149,8 +150,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     // Out
 
     /**
-     * Writes the records. May be called again to write the same records to a second place. All outputs of a job appear together
-     * or not at all.
+     * Writes the records. May be called again to write the same records to a second place. All outputs of a job appear
+     * together or not at all.
      *
      * @return this dataset
      */
@@ -161,8 +162,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * Writes each record to a directory within the output.
      *
      * @param directory gives its name, such as {@code country=NL} or {@code year=2024/month=1}. Null and the empty name
-     *     become {@code null}. What would hide a directory or leave the output is escaped as Hive does: {@code ..} becomes
-     *     {@code %2E.}. A task may write to 10,000 directories, and leaves one file in each.
+     *     become {@code null}. What would hide a directory or leave the output is escaped as Hive does: {@code ..}
+     *     becomes {@code %2E.}. A task may write to 10,000 directories, and leaves one file in each.
      * @return this dataset
      */
     Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory);

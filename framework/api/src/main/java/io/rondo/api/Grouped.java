@@ -3,15 +3,16 @@ package io.rondo.api;
 import io.rondo.api.io.Destination;
 
 /**
- * Records with equal keys, brought together. A program first chooses how the groups are formed, then what becomes of each group. Each choice is made at most once;
- * a second one, or one that contradicts an earlier one, is refused with an {@link IllegalPlan}. Immutable, as {@link Dataset}.
+ * Records with equal keys, brought together. A program first chooses how the groups are formed, then what becomes of
+ * each group. Each choice is made at most once; a second one, or one that contradicts an earlier one, is refused with
+ * an {@link IllegalPlan}. Immutable, as {@link Dataset}.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier type
 public interface Grouped<K, V> extends Shuffled<K, V> {
 
     // How groups are formed
 
-    /** Groups by the first components of the key only; see {@link Dataset#groupBy}.  */
+    /** Groups by the first components of the key only; see {@link Dataset#groupBy}. */
     @Override
     Grouped<K, V> groupBy(String... components);
 
@@ -33,8 +34,8 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
-     * Sets the number of reducers, each of which writes one part file. Without it, the setting {@code rondo.reducers} or the
-     * size of the input decides.
+     * Sets the number of reducers, each of which writes one part file. Without it, the setting {@code rondo.reducers}
+     * or the size of the input decides.
      *
      * @param count 1 or more
      */

@@ -18,8 +18,8 @@ public record Output<K, V>(String path, OutputFormat<K, V> format) implements De
     /**
      * The same output, compressed. Without it, the setting {@code rondo.output-compression} decides for text.
      *
-     * @param compression {@code gzip}, {@code bzip2} or {@code zstd}, which also give part files their suffix, or {@code none}.
-     *     Avro and Parquet compress within their files, and have {@code snappy} too.
+     * @param compression {@code gzip}, {@code bzip2} or {@code zstd}, which also give part files their suffix, or
+     *     {@code none}. Avro and Parquet compress within their files, and have {@code snappy} too.
      * @throws IllegalPlan if the output's compression was chosen before
      * @throws IllegalArgumentException if there is no such compression; the message lists them
      */

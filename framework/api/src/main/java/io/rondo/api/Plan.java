@@ -4,8 +4,9 @@ import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
 
 /**
- * Takes the description of a job. A {@link Program} gets one and begins its datasets with {@link #read}. What can be known to
- * be wrong is refused with an {@link IllegalPlan}, by the step itself where possible, else when the program has returned.
+ * Takes the description of a job. A {@link Program} gets one and begins its datasets with {@link #read}. What can be
+ * known to be wrong is refused with an {@link IllegalPlan}, by the step itself where possible, else when the program
+ * has returned.
  */
 public interface Plan {
     /**
@@ -16,8 +17,9 @@ public interface Plan {
     Plan name(String name);
 
     /**
-     * Says whether a slow task may run a second time beside the first. It may, unless this says {@code false} or the setting
-     * {@code rondo.speculation} forbids it. Forbid it if the tasks change something outside the job, which would be done twice.
+     * Says whether a slow task may run a second time beside the first. It may, unless this says {@code false} or the
+     * setting {@code rondo.speculation} forbids it. Forbid it if the tasks change something outside the job, which
+     * would be done twice.
      *
      * @throws IllegalPlan if this was said before
      */
@@ -31,8 +33,8 @@ public interface Plan {
     <K, V> Dataset<K, V> read(Origin<K, V> source);
 
     /**
-     * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It appears together with the
-     * job's other outputs.
+     * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It appears together
+     * with the job's other outputs.
      *
      * @param name lower case letters, digits and hyphens; must begin with a letter, but not with {@code main}
      * @throws IllegalPlan if the name is not allowed, or if another output has the same name or path

@@ -14,7 +14,10 @@ import java.util.Optional;
 
 /** The records that a step leaves, and what is known of their keys. Its methods add steps to the plan. */
 record Flow(PlanRecorder plan, Step step, Keys keys) {
-    /** The types between the steps that one method of the API makes. They are unknown, and needed only if such records must be held for a lookup; the message refuses that case. */
+    /**
+     * The types between the steps that one method of the API makes. They are unknown, and needed only if such records
+     * must be held for a lookup; the message refuses that case.
+     */
     static final StepTypes INTERNAL =
             StepTypes.unknown("A lookup is asked by a fold, a partitioner or an aggregate of the"
                     + " records that it is made of. Ask it in a map before that step.");

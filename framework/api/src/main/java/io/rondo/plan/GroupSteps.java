@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Records the steps for what becomes of groups. It folds before the shuffle where the order of values does not matter, and
- * leaves a shuffle out where an earlier one has brought the keys together.
+ * Records the steps for what becomes of groups. It folds before the shuffle where the order of values does not matter,
+ * and leaves a shuffle out where an earlier one has brought the keys together.
  *
  * @param last the shuffle that the input comes straight from; null if there is none
  */
@@ -84,7 +84,10 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                 : with(grouping.combine(fold, "fold")).records("fold");
     }
 
-    /** Adds the steps of an aggregation. If it emits several records for a group, the caller must apply {@link Flow#repeatingKeys} to the result. */
+    /**
+     * Adds the steps of an aggregation. If it emits several records for a group, the caller must apply
+     * {@link Flow#repeatingKeys} to the result.
+     */
     Flow aggregate(String verb, Aggregation aggregation, StepTypes types, Object functions) {
         input.refusePositions(verb);
         if (isAlreadyGrouped()) {
@@ -111,7 +114,10 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                 .with(Keys.UNIQUE);
     }
 
-    /** Adds the steps of a reducer. If it keeps keys and emits several records for a group, the caller must apply {@link Flow#repeatingKeys} to the result. */
+    /**
+     * Adds the steps of a reducer. If it keeps keys and emits several records for a group, the caller must apply
+     * {@link Flow#repeatingKeys} to the result.
+     */
     Flow reduce(
             String verb,
             Supplier<Reducer<Object, Object, Object, Object>> reducer,

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A program's choices for bringing equal keys together. Null, false, 0 and an empty list mean that nothing was chosen. Each
- * method returns a copy with one more choice, and refuses one that repeats or contradicts an earlier one.
+ * A program's choices for bringing equal keys together. Null, false, 0 and an empty list mean that nothing was chosen.
+ * Each method returns a copy with one more choice, and refuses one that repeats or contradicts an earlier one.
  */
 record Grouping(
         Combiner<Object> combiner,
@@ -32,8 +32,8 @@ record Grouping(
 
     Grouping {
         if (order != null && combiner != null) {
-            throw new IllegalPlan(
-                    "combine leaves one value for each key, so sortedBy has nothing to sort. Leave out one of the two.");
+            throw new IllegalPlan("combine leaves one value for each key, so sortedBy has nothing to sort."
+                    + " Leave out one of the two.");
         }
         if (order != null && !components.isEmpty()) {
             throw new IllegalPlan(
@@ -110,7 +110,10 @@ record Grouping(
         return combiner == null && !placesKeys() && !sortsGroups();
     }
 
-    /** Merges these choices with those of the next shuffle, so that one shuffle does the work of both. Returns empty if they conflict. This grouping must not sort its groups. */
+    /**
+     * Merges these choices with those of the next shuffle, so that one shuffle does the work of both. Returns empty if
+     * they conflict. This grouping must not sort its groups.
+     */
     Optional<Grouping> followedBy(Grouping next) {
         boolean conflict = combiner != null && (next.combiner != null || next.order != null)
                 || placesKeys() && next.placesKeys()

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The input of one map task, from one of the plan's inputs: slices of its files, or a split of its source. An input without
- * records has one with neither.
+ * The input of one map task, from one of the plan's inputs: slices of its files, or a split of its source. An input
+ * without records has one with neither.
  */
 public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSplit> ofSource) {
     public InputSplit {

@@ -3,14 +3,16 @@ package io.rondo.plan;
 import java.util.function.IntFunction;
 
 /**
- * The shuffle that a dataset comes straight from. Choices that follow, as in {@code fold(…).sorted().reducers(3)}, record
- * this shuffle again with all choices. The earlier one is left out if nothing else takes its records.
+ * The shuffle that a dataset comes straight from. Choices that follow, as in {@code fold(…).sorted().reducers(3)},
+ * record this shuffle again with all choices. The earlier one is left out if nothing else takes its records.
  */
 sealed interface LastShuffle {
     /** A shuffle by the records' own keys. */
     record ByKey(Flow input, Grouping grouping) implements LastShuffle {}
 
-    /** A total order of sorted groups, as in {@code groupBy(…).sorted()}. These groups hold for the choices that follow. */
+    /**
+     * A total order of sorted groups, as in {@code groupBy(…).sorted()}. These groups hold for the choices that follow.
+     */
     record OfGroups(Flow input, Grouping grouping) implements LastShuffle {}
 
     /** A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen. */

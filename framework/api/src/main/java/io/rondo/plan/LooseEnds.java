@@ -22,10 +22,12 @@ final class LooseEnds {
             String verb = verbs.values().iterator().next();
             throw new IllegalPlan(
                     verb.equals("lookup")
-                            ? "lookup leads to no output. Let a later step's lambda capture it, or give it to a mapper's"
+                            ? "lookup leads to no output."
+                                    + " Let a later step's lambda capture it, or give it to a mapper's"
                                     + " constructor; a static field would be shared by all tasks."
                             : verb
-                                    + " leads to no output. A step changes nothing but returns a new dataset: go on with what "
+                                    + " leads to no output."
+                                    + " A step changes nothing but returns a new dataset: go on with what "
                                     + verb + " returns, or leave it out.");
         }
     }

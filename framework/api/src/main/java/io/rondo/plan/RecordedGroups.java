@@ -25,7 +25,9 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Groups that collect the program's choices, and add steps to its plan when it says what becomes of them. Immutable. */
+/**
+ * Groups that collect the program's choices, and add steps to its plan when it says what becomes of them. Immutable.
+ */
 @SuppressWarnings("unchecked") // as in RecordedDataset
 final class RecordedGroups<K, V> implements Grouped<K, V> {
     private final String verb;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Refuses a mapper or reducer with a cleanup that is given to two steps which one task might run. It would gather the records
- * of both, and emit them for each. Steps without a common input never share a task.
+ * Refuses a mapper or reducer with a cleanup that is given to two steps which one task might run. It would gather the
+ * records of both, and emit them for each. Steps without a common input never share a task.
  */
 final class SharedInstances {
     /** The inputs that lead to each step. */
@@ -37,9 +37,9 @@ final class SharedInstances {
                 BitSet earlier = byVerb.computeIfAbsent(step.verb(), verb -> new IdentityHashMap<>())
                         .computeIfAbsent(function, first -> new BitSet());
                 if (earlier.intersects(above)) {
-                    throw new IllegalPlan(
-                            "One " + function.getClass().getName() + " is given to " + step.verb()
-                                    + " twice, so its cleanup could mix the records of both steps. Give each an instance of its own.");
+                    throw new IllegalPlan("One " + function.getClass().getName() + " is given to " + step.verb()
+                            + " twice, so its cleanup could mix the records of both steps."
+                            + " Give each an instance of its own.");
                 }
                 earlier.or(above);
             }

@@ -12,7 +12,8 @@ public final class Csv {
     private Csv() {}
 
     /**
-     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row that does not fit fails the job.
+     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row
+     * that does not fit fails the job.
      *
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
@@ -26,7 +27,10 @@ public final class Csv {
         return new CsvInput<>(type, options).at(path);
     }
 
-    /** Writes the values, which must be records, to a directory; their components are the columns. Each part file has the header. */
+    /**
+     * Writes the values, which must be records, to a directory; their components are the columns. Each part file has
+     * the header.
+     */
     public static Output<Object, Record> rows(String path) {
         return rows(path, CsvOptions.DEFAULT);
     }

@@ -11,7 +11,8 @@ public final class Json {
     private Json() {}
 
     /**
-     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row that does not fit fails the job.
+     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row
+     * that does not fit fails the job.
      *
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
@@ -20,7 +21,10 @@ public final class Json {
         return new JsonInput<>(type).at(path);
     }
 
-    /** Writes the values, which must be records, to a directory; their components are the columns. Nulls are written too. */
+    /**
+     * Writes the values, which must be records, to a directory; their components are the columns. Nulls are written
+     * too.
+     */
     public static Output<Object, Record> rows(String path) {
         return new Output<>(path, new RowOutput(new JsonEncoding()));
     }

@@ -11,7 +11,8 @@ import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 
 /**
- * Opens connections with the job's driver. DriverManager would hide that from this class, which another loader has loaded.
+ * Opens connections with the job's driver. DriverManager would hide that from this class, which another loader has
+ * loaded.
  *
  * @param password gives null if there is none
  */

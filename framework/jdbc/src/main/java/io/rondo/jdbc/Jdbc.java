@@ -6,8 +6,8 @@ import io.rondo.api.io.Source;
 import java.util.concurrent.Callable;
 
 /**
- * A database whose tables a job reads and writes as records. Components are matched with columns by name, as in files; case and
- * underscores are ignored. The job brings the driver: {@code bin/submit --libjars postgresql.jar}. Immutable.
+ * A database whose tables a job reads and writes as records. Components are matched with columns by name, as in files;
+ * case and underscores are ignored. The job brings the driver: {@code bin/submit --libjars postgresql.jar}. Immutable.
  *
  * <pre>{@code
  * Jdbc shop = Jdbc.database("jdbc:postgresql://db/shop?user=etl");
@@ -34,14 +34,17 @@ public final class Jdbc {
         return new Jdbc(new Database(parsed, parsed::password));
     }
 
-    /** The same database with a password that is fetched for each connection, and so is not stored with the job's arguments. */
+    /**
+     * The same database with a password that is fetched for each connection, and so is not stored with the job's
+     * arguments.
+     */
     public Jdbc password(Callable<String> password) {
         return new Jdbc(new Database(database.url(), password));
     }
 
     /**
-     * Reads a table in ranges of its key that have equally many rows. Each task reads in a transaction of its own, so the rows should
-     * not change while the job runs. Rows with greater keys may be added; they are not read.
+     * Reads a table in ranges of its key that have equally many rows. Each task reads in a transaction of its own, so
+     * the rows should not change while the job runs. Rows with greater keys may be added; they are not read.
      *
      * @param table a table, a view, or a query in parentheses with an alias
      * @param key a column of whole numbers, unique and never null, best with an index; it gives the records' keys
@@ -52,8 +55,9 @@ public final class Jdbc {
     }
 
     /**
-     * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job adds through one
-     * URL appear in one transaction, table after table in the order of the program, if and only if the job commits.
+     * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job
+     * adds through one URL appear in one transaction, table after table in the order of the program, if and only if the
+     * job commits.
      *
      * @throws IllegalPlan if a component cannot be a column, or the database is not PostgreSQL
      */

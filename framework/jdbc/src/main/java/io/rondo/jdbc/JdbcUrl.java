@@ -20,8 +20,8 @@ record JdbcUrl(String text) {
                     "The database's URL is no JDBC URL. Write it like jdbc:postgresql://host/name?user=ann.");
         }
         if (text.matches("(?s)jdbc:postgresql:([^=]*@|[^?]*=).*")) { // the driver would log such a URL
-            throw new IllegalPlan(
-                    "PostgreSQL takes user and password as parameters: jdbc:postgresql://host/name?user=ann&password=…");
+            throw new IllegalPlan("PostgreSQL takes user and password as parameters:"
+                    + " jdbc:postgresql://host/name?user=ann&password=…");
         }
     }
 

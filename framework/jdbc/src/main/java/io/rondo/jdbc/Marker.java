@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A job's row in the table {@code rondo_commits}. Its state becomes {@code published} in the transaction that copies the job's
- * rows, so it tells whether they are there. It also has the number of the latest call, by which late calls are refused. For
- * those it stays a week after the job's end.
+ * A job's row in the table {@code rondo_commits}. Its state becomes {@code published} in the transaction that copies
+ * the job's rows, so it tells whether they are there. It also has the number of the latest call, by which late calls
+ * are refused. For those it stays a week after the job's end.
  *
  * @param id the name of the job's first staging table
  */
@@ -38,10 +38,13 @@ record Marker(Session session, String id, String job) {
                 END $$""");
     }
 
-    /** Makes this call the latest. Waits while an earlier one has the row locked, and throws if there was a later one. */
+    /**
+     * Makes this call the latest. Waits while an earlier one has the row locked, and throws if there was a later one.
+     */
     void claim(long call) throws SQLException {
         session.execute(
-                "INSERT INTO rondo_commits SELECT ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM rondo_commits WHERE id = ?) ON CONFLICT DO NOTHING",
+                "INSERT INTO rondo_commits SELECT ?, ?, ?, ? WHERE NOT EXISTS (SELECT"
+                        + " FROM rondo_commits WHERE id = ?) ON CONFLICT DO NOTHING",
                 id,
                 job,
                 OPEN,

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 
 /** Runs statements on a connection. Errors that no retry can mend are thrown as an {@link IllegalPlan}. */
 record Session(Connection connection) implements Closeable {
-    /** The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights and triggers. */
+    /**
+     * The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights
+     * and triggers.
+     */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|28|3D|3F|42|44|P0)...");
 
     /** Reads the current row of a result. */
@@ -69,11 +72,14 @@ record Session(Connection connection) implements Closeable {
         }
     }
 
-    /** Names this session of PostgreSQL, so that a later committer can end it. Its commits are durable whatever the server's default is. */
+    /**
+     * Names this session of PostgreSQL, so that a later committer can end it. Its commits are durable whatever the
+     * server's default is.
+     */
     void beginWriting(String name) throws SQLException {
         execute("SELECT set_config('application_name', ?, false), set_config('TimeZone', 'UTC', false)", name);
-        execute(
-                "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'");
+        execute("SELECT set_config('synchronous_commit', 'on', false)"
+                + " WHERE current_setting('synchronous_commit') = 'off'");
     }
 
     /** Makes the object that will close this session, and closes it if that fails. */

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The table in which all attempts of a job leave their rows for one target, each row with the number of its attempt. It has the
- * types of the target's columns and none of its constraints, so attempts never wait for each other.
+ * The table in which all attempts of a job leave their rows for one target, each row with the number of its attempt. It
+ * has the types of the target's columns and none of its constraints, so attempts never wait for each other.
  */
 record StagingTable(String name, Table<?> target) {
     /** What one attempt has staged. */
@@ -21,7 +21,10 @@ record StagingTable(String name, Table<?> target) {
         }
     }
 
-    /** Creates the table. It also runs EXPLAIN on the later copy, to fail early if the user may not insert these columns. */
+    /**
+     * Creates the table. It also runs EXPLAIN on the later copy, to fail early if the user may not insert these
+     * columns.
+     */
     void create(Session session) throws SQLException {
         String columns = Table.Column.list(target.columns(session));
         session.execute("CREATE TABLE IF NOT EXISTS " + name + " AS SELECT 0::bigint AS rondo_attempt, " + columns
@@ -40,7 +43,8 @@ record StagingTable(String name, Table<?> target) {
     }
 
     /**
-     * Copies the rows of the chosen attempts. They are counted here, since a trigger of the target may send them elsewhere.
+     * Copies the rows of the chosen attempts. They are counted here, since a trigger of the target may send them
+     * elsewhere.
      *
      * @param receipts of this table and others
      */

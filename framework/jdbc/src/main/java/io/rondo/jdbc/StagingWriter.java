@@ -13,7 +13,9 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 
-/** Inserts an attempt's rows into a staging table. Each batch is committed, so no transaction lasts as long as a task. */
+/**
+ * Inserts an attempt's rows into a staging table. Each batch is committed, so no transaction lasts as long as a task.
+ */
 final class StagingWriter<R> implements SinkWriter<Object, R> {
     private static final int BATCH_ROWS = 1024;
     private static final int BATCH_BYTES = 4 << 20;

@@ -49,7 +49,9 @@ record Table<R>(String name, RowType<R> type, List<ScalarType> scalars) {
         this(name, type, type.scalars("JDBC"));
     }
 
-    /** The columns in the order of the components. Throws an {@link IllegalPlan} if one is missing that is not optional. */
+    /**
+     * The columns in the order of the components. Throws an {@link IllegalPlan} if one is missing that is not optional.
+     */
     List<Column> columns(Session session) throws SQLException {
         String quote =
                 session.connection().getMetaData().getIdentifierQuoteString().strip();

@@ -8,7 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Cuts a table into ranges of its key by counting rows, since ranges of equal width would be skewed by any gap in the keys. */
+/**
+ * Cuts a table into ranges of its key by counting rows, since ranges of equal width would be skewed by any gap in the
+ * keys.
+ */
 record TableSource<R>(Database database, Table<R> table, String key) implements Source<Long, R, TableSource.Keys> {
     /** The assumed size of a row. */
     private static final long ROW_BYTES = 100;

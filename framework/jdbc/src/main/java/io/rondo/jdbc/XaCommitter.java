@@ -12,8 +12,9 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
 /**
- * Commits a job's rows in one database. Preparing copies the staged rows of all tables and sets the {@link Marker} in one prepared
- * transaction; publishing commits that. A call that changes anything else first takes over from all earlier calls.
+ * Commits a job's rows in one database. Preparing copies the staged rows of all tables and sets the {@link Marker} in
+ * one prepared transaction; publishing commits that. A call that changes anything else first takes over from all
+ * earlier calls.
  */
 final class XaCommitter implements Committer {
     private static final String LOCK_TIMEOUT_STATE = "55P03";
@@ -46,7 +47,8 @@ final class XaCommitter implements Committer {
         if (session.texts("SHOW max_prepared_transactions").contains("0")) {
             throw new IllegalPlan(
                     "The database cannot take part in a two-phase commit, since its max_prepared_transactions is 0."
-                            + " Run ALTER SYSTEM SET max_prepared_transactions = 20, or as many as jobs commit at once, and restart it.");
+                            + " Run ALTER SYSTEM SET max_prepared_transactions = 20,"
+                            + " or as many as jobs commit at once, and restart it.");
         }
         takeOver();
         session.connection().setAutoCommit(false);
@@ -57,7 +59,10 @@ final class XaCommitter implements Committer {
         session.connection().commit();
     }
 
-    /** An earlier call may still hold the marker: in the session of a stopped process, or in a transaction that it prepares just now. */
+    /**
+     * An earlier call may still hold the marker: in the session of a stopped process, or in a transaction that it
+     * prepares just now.
+     */
     private void takeOver() throws SQLException, XAException {
         if (!marker.tableExists()) {
             marker.createTable();
@@ -119,7 +124,10 @@ final class XaCommitter implements Committer {
         }
     }
 
-    /** The database forgets a transaction when it ends, so only the marker tells an earlier call's commit from a rollback. */
+    /**
+     * The database forgets a transaction when it ends, so only the marker tells an earlier call's commit from a
+     * rollback.
+     */
     @Override
     public void publish(String prepared) throws SQLException, XAException {
         Branch branch = new Branch(marker.id(), Long.parseLong(prepared));
@@ -168,8 +176,8 @@ final class XaCommitter implements Committer {
     }
 
     private static IllegalPlan committedByHand() {
-        return new IllegalPlan(
-                "The job's prepared transaction was committed by hand, so its rows are there although the job has not committed.");
+        return new IllegalPlan("The job's prepared transaction was committed by hand,"
+                + " so its rows are there although the job has not committed.");
     }
 
     @Override

@@ -95,7 +95,8 @@ final class JobReport {
         for (SetAsideJob job : list.setAside()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%n%-16s %-11s %s%n  The master could not read this job: %s%n  bin/jobs remove %s removes what is left of it.",
+                    "%n%-16s %-11s %s%n  The master could not read this job:"
+                            + " %s%n  bin/jobs remove %s removes what is left of it.",
                     job.job(),
                     "set aside",
                     job.name(),

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shows the progress of a job: bars for the current stages on a terminal, plain lines elsewhere, nothing with {@code --quiet}.
+ * Shows the progress of a job: bars for the current stages on a terminal, plain lines elsewhere, nothing with
+ * {@code --quiet}.
  */
 final class ProgressDisplay {
     private static final int BAR = 24;

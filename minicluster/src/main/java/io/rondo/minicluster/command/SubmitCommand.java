@@ -37,7 +37,8 @@ public final class SubmitCommand extends Command {
         super(
                 "submit",
                 "JAR [MAIN-CLASS] [ARGS]",
-                "Runs a job program or a workflow. The word examples in place of JAR stands for the examples. Without --cluster, and"
+                "Runs a job program or a workflow. The word examples in place of JAR"
+                        + " stands for the examples. Without --cluster, and"
                         + " without rondo.cluster in the settings, the job runs in this process.");
     }
 
@@ -127,7 +128,10 @@ public final class SubmitCommand extends Command {
         }
     }
 
-    /** Checks the options that choose the engine. The script has passed the master to Spark, which has started this command. */
+    /**
+     * Checks the options that choose the engine. The script has passed the master to Spark, which has started this
+     * command.
+     */
     private static boolean onSpark(CommandLine line) {
         String engine = line.getOptionValue("engine", "rondo");
         boolean spark = engine.equals(SPARK);
@@ -136,7 +140,8 @@ public final class SubmitCommand extends Command {
         }
         if (spark && (line.hasOption("cluster") || line.hasOption("detach"))) {
             throw new UsageException(
-                    "On Spark this process is the driver, so there is neither --cluster nor --detach. --master names Spark's cluster.",
+                    "On Spark this process is the driver, so there is neither --cluster nor --detach."
+                            + " --master names Spark's cluster.",
                     null);
         }
         if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {

@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Steps mean the same in unusual combinations, where the engine merges shuffles or runs several branches in one task. */
+/**
+ * Steps mean the same in unusual combinations, where the engine merges shuffles or runs several branches in one task.
+ */
 class CombinedStepsTest {
     private record Cell(long row, long column) {}
 

@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random graphs of steps give the same on lists, in the local runner and on a cluster. {@code -Drondo.programs=2000} runs more. */
+/**
+ * Random graphs of steps give the same on lists, in the local runner and on a cluster. {@code -Drondo.programs=2000}
+ * runs more.
+ */
 class RandomGraphsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A task that runs again on another worker must give the same map output, or the job fails. Sums of floating-point numbers
- * show any change in the order of folding.
+ * A task that runs again on another worker must give the same map output, or the job fails. Sums of floating-point
+ * numbers show any change in the order of folding.
  */
 class RepeatableFoldsTest {
     @TempDir

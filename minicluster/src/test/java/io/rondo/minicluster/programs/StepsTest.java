@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What random graphs do not reach: nulls, mutable values, huge groups and failures, on a cluster and in the local runner. */
+/**
+ * What random graphs do not reach: nulls, mutable values, huge groups and failures, on a cluster and in the local
+ * runner.
+ */
 @MiniClusterTest
 class StepsTest {
     @TempDir

@@ -4,8 +4,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 /**
- * Loads Rondo and its libraries from this jar, before Spark's class path. Spark has other versions of Kryo, Avro and Parquet.
- * Renaming ours would not do, since programs implement Kryo's interfaces.
+ * Loads Rondo and its libraries from this jar, before Spark's class path. Spark has other versions of Kryo, Avro and
+ * Parquet. Renaming ours would not do, since programs implement Kryo's interfaces.
  */
 final class EngineLoader extends URLClassLoader {
     static {

@@ -40,8 +40,8 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
     }
 
     /**
-     * The map outputs of a stage behind one shuffle of Spark, with a partition for each segment. It holds all shuffles that
-     * the stage sends, so the stage runs once however many stages read it.
+     * The map outputs of a stage behind one shuffle of Spark, with a partition for each segment. It holds all shuffles
+     * that the stage sends, so the stage runs once however many stages read it.
      */
     public static final class Exchange extends NarrowDependency<Tuple2<Integer, byte[]>> {
         private static final long serialVersionUID = 1L;

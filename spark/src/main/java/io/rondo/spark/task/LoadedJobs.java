@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The code of the jobs in an executor, whose tasks share classes and broadcast tables. Spark does not tell an executor that a
- * job is over, so the code that was idle for longest is closed. Thread-safe.
+ * The code of the jobs in an executor, whose tasks share classes and broadcast tables. Spark does not tell an executor
+ * that a job is over, so the code that was idle for longest is closed. Thread-safe.
  */
 final class LoadedJobs {
     private static final int MAX_IDLE = 4;

@@ -14,7 +14,8 @@ import org.apache.hadoop.fs.FileSystem;
 public final class SparkStorages {
     /** Why paths in the store are refused, and what to do. */
     public static final String NO_STORE =
-            "Jobs on Spark neither read nor write Rondo's store. Copy the data with bin/fs -cp, or run the job with --cluster.";
+            "Jobs on Spark neither read nor write Rondo's store."
+ + " Copy the data with bin/fs -cp, or run the job with --cluster.";
 
     private SparkStorages() {}
 

@@ -30,7 +30,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
-/** Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random graphs. */
+/**
+ * Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random
+ * graphs.
+ */
 final class SameResults implements Workflow {
     private static final int JOBS_AT_ONCE = 3;
 

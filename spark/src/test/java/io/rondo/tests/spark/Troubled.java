@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Two map tasks write an output and feed two shuffles. The first argument is a directory, in which each run of a map task
- * leaves a byte in {@code runs}. The setting {@code trouble} says what one of the reducers does.
+ * Two map tasks write an output and feed two shuffles. The first argument is a directory, in which each run of a map
+ * task leaves a byte in {@code runs}. The setting {@code trouble} says what one of the reducers does.
  */
 final class Troubled implements Program {
     @Override

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The tables of {@link CountToTables} as one output with a part for each. One statement reads both, so it would see if they were
- * filled one after the other. They have no key, which would hide rows that are written twice.
+ * The tables of {@link CountToTables} as one output with a part for each. One statement reads both, so it would see if
+ * they were filled one after the other. They have no key, which would hide rows that are written twice.
  */
 record CountTables(String uri, Connection reader) implements JobOutput, AutoCloseable {
     /** Makes the tables anew, in the URL's schema. */

@@ -7,8 +7,9 @@ import io.rondo.api.Text;
 import io.rondo.jdbc.Jdbc;
 
 /**
- * Counts words as {@link CountJob} does, and writes them to two directories and two tables: {@code INPUT OUTPUT OUTPUT URL}. The
- * second table follows a further shuffle, so the tasks that write the rest run again if their map outputs are lost.
+ * Counts words as {@link CountJob} does, and writes them to two directories and two tables:
+ * {@code INPUT OUTPUT OUTPUT URL}. The second table follows a further shuffle, so the tasks that write the rest run
+ * again if their map outputs are lost.
  */
 public final class CountToTables implements Program {
     record Count(String word, long times) {}

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The crash points of the commit, for a job with files in the store, files on {@code file:} and rows in PostgreSQL. Cases run and
- * are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row.
+ * The crash points of the commit, for a job with files in the store, files on {@code file:} and rows in PostgreSQL.
+ * Cases run and are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row.
  */
 class DatabaseMatrixTest {
     private static final String ROW = System.getProperty("rondo.row", "");

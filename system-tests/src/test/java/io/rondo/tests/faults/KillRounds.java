@@ -15,7 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** One cluster with its database, killed again and again. Each start ends the job before and begins the next, so a kill costs one JVM. */
+/**
+ * One cluster with its database, killed again and again. Each start ends the job before and begins the next, so a kill
+ * costs one JVM.
+ */
 final class KillRounds implements AutoCloseable {
     private static final long MAX_DELAY_NANOS = 10_000_000;
     private static final long MAX_LIFE_MINUTES = 5;
@@ -44,7 +47,10 @@ final class KillRounds implements AutoCloseable {
         this.classPath = classPath;
     }
 
-    /** Runs a job without a kill, leaves an archive of its classes for faster starts, and returns how many fault points it passed. */
+    /**
+     * Runs a job without a kill, leaves an archive of its classes for faster starts, and returns how many fault points
+     * it passed.
+     */
     int rehearse(Path archive) throws Exception {
         start("-XX:ArchiveClassesAtExit=" + archive);
         assertEquals("SUCCEEDED", ask("check first " + ask("submit first false")));

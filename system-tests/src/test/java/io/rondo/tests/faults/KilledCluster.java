@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The process that {@link DatabaseKillsTest} kills: ZooKeeper, a storage node, a master and a worker on a lasting directory. It
- * takes orders on standard input, ends with that, and prints each fault point that it passes.
+ * The process that {@link DatabaseKillsTest} kills: ZooKeeper, a storage node, a master and a worker on a lasting
+ * directory. It takes orders on standard input, ends with that, and prints each fault point that it passes.
  */
 final class KilledCluster {
     private static final Map<String, Long> EXPECTED = Map.of("a", 3L, "b", 2L, "c", 1L, "d", 1L);

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random graphs of steps, and in each kills a worker, the leading master or both when a random task begins. Results and
- * counters must be exact. {@code -Drondo.programs=N} runs more.
+ * Runs random graphs of steps, and in each kills a worker, the leading master or both when a random task begins.
+ * Results and counters must be exact. {@code -Drondo.programs=N} runs more.
  */
 class KilledGraphsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());

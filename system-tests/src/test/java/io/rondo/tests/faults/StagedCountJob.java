@@ -11,9 +11,9 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 
 /**
- * Counts words as {@link CountJob} does, but twice: {@code INPUT OUTPUT...}. The first counts go to the first half of the
- * outputs, and on into a join, a second shuffle and a total order, which goes to the second half. The word "fail" fails
- * the last stage.
+ * Counts words as {@link CountJob} does, but twice: {@code INPUT OUTPUT...}. The first counts go to the first half of
+ * the outputs, and on into a join, a second shuffle and a total order, which goes to the second half. The word "fail"
+ * fails the last stage.
  */
 public final class StagedCountJob implements Program {
     /** Counts the records that leave the join: one for each word of the input. */

@@ -59,7 +59,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads and writes a real PostgreSQL. Each test has a schema of its own, and must leave no staging table or transaction. */
+/**
+ * Reads and writes a real PostgreSQL. Each test has a schema of its own, and must leave no staging table or
+ * transaction.
+ */
 @Tag("process")
 class JdbcTest {
     private static Postgres server;

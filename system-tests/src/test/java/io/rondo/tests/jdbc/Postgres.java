@@ -20,7 +20,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A server of the machine's PostgreSQL in a temporary directory. Its user {@code etl} has a password and is no superuser. */
+/**
+ * A server of the machine's PostgreSQL in a temporary directory. Its user {@code etl} has a password and is no
+ * superuser.
+ */
 public final class Postgres implements AutoCloseable {
     public static final String PASSWORD = "swordfish";
 
@@ -108,7 +111,10 @@ public final class Postgres implements AutoCloseable {
         start(20);
     }
 
-    /** Tries again while processes of a killed server are left. Nothing is forced to disk, since a kill does not lose the system's cache. */
+    /**
+     * Tries again while processes of a killed server are left. Nothing is forced to disk, since a kill does not lose
+     * the system's cache.
+     */
     public void start(int preparedTransactions) throws IOException {
         for (long end = System.nanoTime() + START.toNanos();
                 System.nanoTime() < end;

@@ -17,8 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stops its JVM, and sends the worker questions without end, whose answers nobody reads. Makes the file {@code note} when
- * the worker no longer takes any. Argument: the output.
+ * Stops its JVM, and sends the worker questions without end, whose answers nobody reads. Makes the file {@code note}
+ * when the worker no longer takes any. Argument: the output.
  */
 public final class PipeBlockingJob implements Program {
     private static final String SCRIPT = "kill -STOP $PPID; while timeout 1 cat questions; do :; done; touch note";

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * A worker. It models {@code Worker} and {@code ReportQueue} without threads: one poll and one report are outstanding
- * at a time, reports are repeated until they are acknowledged, map outputs exist as long as the process lives, and tasks fetch them from the workers.
+ * at a time, reports are repeated until they are acknowledged, map outputs exist as long as the process lives, and
+ * tasks fetch them from the workers.
  */
 final class WorkerDaemon extends SimulatedDaemon {
     private static final int SLOTS = 2;

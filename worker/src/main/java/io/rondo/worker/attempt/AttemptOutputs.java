@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an attempt writes: private files in the store or beside a foreign output, and records for sinks. {@link #prepare} makes
- * them durable and gives a manifest; nothing is published without a manifest.
+ * What an attempt writes: private files in the store or beside a foreign output, and records for sinks.
+ * {@link #prepare} makes them durable and gives a manifest; nothing is published without a manifest.
  */
 final class AttemptOutputs implements OutputHost, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AttemptOutputs.class);
@@ -119,7 +119,10 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
                 listed(output, target.inStore() ? inStore(path) : foreign(target, path)), attempt.timer());
     }
 
-    /** Lists the file when it is closed. Discards the bytes that a writer still writes when it is closed after a failure. */
+    /**
+     * Lists the file when it is closed. Discards the bytes that a writer still writes when it is closed after a
+     * failure.
+     */
     private OutputFile listed(int output, PrivateOutputFile file) {
         return new OutputFile() {
             private boolean closed;

@@ -25,8 +25,8 @@ public final class Attempts implements AutoCloseable {
     }
 
     /**
-     * Runs a task or a sink's step on the calling thread until it ends. Catches everything, errors too, since a job whose
-     * attempt ended without a report would wait forever.
+     * Runs a task or a sink's step on the calling thread until it ends. Catches everything, errors too, since a job
+     * whose attempt ended without a report would wait forever.
      *
      * @param limit how long an attempt may do nothing before it has failed; zero for no limit
      * @param log returns the last lines that the attempt printed

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The tables of a job's lookups and hash joins in this process. One attempt loads a table, and all share it. A table that no
- * attempt uses is dropped when memory is short. Thread-safe.
+ * The tables of a job's lookups and hash joins in this process. One attempt loads a table, and all share it. A table
+ * that no attempt uses is dropped when memory is short. Thread-safe.
  */
 final class BroadcastTables {
     private final Map<Integer, Slot> slots = new ConcurrentHashMap<>();

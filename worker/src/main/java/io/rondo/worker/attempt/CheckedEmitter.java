@@ -8,9 +8,9 @@ import io.rondo.worker.resources.AttemptTimer;
 import java.io.UncheckedIOException;
 
 /**
- * The emitter that user code gets. Only the attempt's thread may emit, one record at a time: writers and buffers are not
- * thread-safe, and the order of the records must not depend on threads, or a second attempt would write others. A record
- * of another thread is refused there, and fails the attempt at its next record or progress check.
+ * The emitter that user code gets. Only the attempt's thread may emit, one record at a time: writers and buffers are
+ * not thread-safe, and the order of the records must not depend on threads, or a second attempt would write others. A
+ * record of another thread is refused there, and fails the attempt at its next record or progress check.
  *
  * <p>The first failure to write a record stays, and all later records are refused, since a part of it may have been
  * written. Each failure fails the attempt even if user code caught it.

@@ -175,7 +175,10 @@ final class FailureReports {
         return !isJava(frame) && !isEngine(frame) && !isOfPlan(frame);
     }
 
-    /** The plan's classes call the user's functions. What they throw is the program's failure, but their frames tell nothing. */
+    /**
+     * The plan's classes call the user's functions. What they throw is the program's failure, but their frames tell
+     * nothing.
+     */
     private static boolean isOfPlan(StackTraceElement frame) {
         return frame.getClassName().startsWith("io.rondo.plan.");
     }

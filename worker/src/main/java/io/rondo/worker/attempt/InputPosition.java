@@ -32,7 +32,9 @@ public final class InputPosition {
         key = groupKey;
     }
 
-    /** Names a key in place of the position, from now on. The first call counts, since it comes from the failed step. */
+    /**
+     * Names a key in place of the position, from now on. The first call counts, since it comes from the failed step.
+     */
     void failedAt(Object recordKey) {
         failedKey = failedKey == null ? recordKey : failedKey;
     }

@@ -11,8 +11,8 @@ import io.rondo.plan.stage.StageGraph;
 import java.util.Optional;
 
 /**
- * Passes records as views of their bytes where neither user code nor a format needs objects, so that none are created only
- * to be written again. The results are the same.
+ * Passes records as views of their bytes where neither user code nor a format needs objects, so that none are created
+ * only to be written again. The results are the same.
  */
 final class PassThrough {
     private PassThrough() {}

@@ -13,7 +13,9 @@ import java.util.Map;
 final class SinkStep {
     private SinkStep() {}
 
-    /** The first output of a group of joint sinks takes the steps for all of them, and the others have nothing to do. */
+    /**
+     * The first output of a group of joint sinks takes the steps for all of them, and the others have nothing to do.
+     */
     static Report run(RunOutput step, JobCode code, AttemptEnvironment environment) {
         String job = code.submission().uniqueName(step.attempt().job());
         String receipt = Participant.of(code.graph().plan(), job).stream()

@@ -46,7 +46,10 @@ final class SplitInput implements TaskInput {
         task.check();
     }
 
-    /** Reads a record, and times a sample of the reads. The first is left out, since its time includes the opening of the input. */
+    /**
+     * Reads a record, and times a sample of the reads. The first is left out, since its time includes the opening of
+     * the input.
+     */
     private boolean next() throws Exception {
         if (records % AttemptTimer.SAMPLE != 1) {
             return reader.next();

@@ -30,7 +30,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a task of any stage: gives its input to its pipeline, and finishes its map output and its files. For one thread. */
+/**
+ * Runs a task of any stage: gives its input to its pipeline, and finishes its map output and its files. For one thread.
+ */
 final class TaskAttempt implements TaskHost {
     private final RunningAttempt attempt;
     private final AttemptId id;
@@ -62,8 +64,8 @@ final class TaskAttempt implements TaskHost {
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
         this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
-        this.outputs = new AttemptOutputs(
-                attempt, graph, code.submission(), services.store(), services.storages(), scratch);
+        this.outputs =
+                new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
         this.context = new AttemptContext(attempt, code, outputs);
     }
 
@@ -189,8 +191,8 @@ final class TaskAttempt implements TaskHost {
     }
 
     /**
-     * Takes the memory for merging a partition. A task with a map output must give the same bytes on any worker, so it folds
-     * in the order that the submission has fixed.
+     * Takes the memory for merging a partition. A task with a map output must give the same bytes on any worker, so it
+     * folds in the order that the submission has fixed.
      */
     DataSettings reserveMerge(Shuffle shuffle) {
         DataSettings settings = new DataSettings(services.memory().equalShare() / 2, scratch, memory);
@@ -201,7 +203,10 @@ final class TaskAttempt implements TaskHost {
         return settings;
     }
 
-    /** How many threads may fold the task's partition. It is one if the task has a map output, whose bytes must be repeatable, or if the plan has counters or lookups, which work only on the task's thread. */
+    /**
+     * How many threads may fold the task's partition. It is one if the task has a map output, whose bytes must be
+     * repeatable, or if the plan has counters or lookups, which work only on the task's thread.
+     */
     int mergeThreads() {
         return stage.sends().isEmpty() && !graph.plan().binding().used()
                 ? services.memory().slots()

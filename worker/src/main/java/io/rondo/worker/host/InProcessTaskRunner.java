@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs attempts in this process, each job or workflow in its own class loader. Code that ignores interrupts cannot be stopped here:
- * it runs on until it next emits, and its results are ignored.
+ * Runs attempts in this process, each job or workflow in its own class loader. Code that ignores interrupts cannot be
+ * stopped here: it runs on until it next emits, and its results are ignored.
  */
 public final class InProcessTaskRunner implements TaskRunner {
     private static final Logger LOG = LoggerFactory.getLogger(InProcessTaskRunner.class);

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * The certificates of the jobs on a worker. Each is renewed when the worker's own bundle changes, and every few minutes,
- * since the master's may have changed too. So a job outlasts renewals, and learns of revocations. Thread-safe.
+ * The certificates of the jobs on a worker. Each is renewed when the worker's own bundle changes, and every few
+ * minutes, since the master's may have changed too. So a job outlasts renewals, and learns of revocations. Thread-safe.
  */
 final class JobCertificates {
     private static final Duration RENEWAL_AGE = Duration.ofMinutes(5);

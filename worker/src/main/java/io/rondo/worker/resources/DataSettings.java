@@ -41,7 +41,10 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
 
     private static final int MIN_OPEN_SEGMENTS = 16;
 
-    /** With the job's sizes for all that decides in which order values are folded, so that any worker writes the same bytes. */
+    /**
+     * With the job's sizes for all that decides in which order values are folded, so that any worker writes the same
+     * bytes.
+     */
     public DataSettings fixedBy(JobSizes sizes) {
         return new DataSettings(memoryBytes, scratch, share, sizes.foldBuffer(), sizes.mergeWidth());
     }

@@ -34,6 +34,8 @@ public interface ShuffleReader extends Closeable {
     /** The fetched partition's part of all map outputs, 0 to 1; 0 if it is not known. */
     double share();
 
-    /** Reports the map outputs that a failed merge may be due to, so that their tasks run again. Returns their number. */
+    /**
+     * Reports the map outputs that a failed merge may be due to, so that their tasks run again. Returns their number.
+     */
     int reportDamagedOutputs(AttemptId reader, Consumer<Report> reports);
 }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds records back before they go into a fold table that is larger than the cache. Their slots are first read in one short
- * loop, so the processor waits for all misses at the same time. The records keep their order.
+ * Holds records back before they go into a fold table that is larger than the cache. Their slots are first read in one
+ * short loop, so the processor waits for all misses at the same time. The records keep their order.
  */
 final class FoldBatch<K, V> implements Emitter<K, V> {
     private static final int SIZE = 64;

@@ -1,6 +1,9 @@
 package io.rondo.worker.sort;
 
-/** Reads sorted keys into the cache shortly before they are written. They lie scattered, and one short loop lets the misses overlap. */
+/**
+ * Reads sorted keys into the cache shortly before they are written. They lie scattered, and one short loop lets the
+ * misses overlap.
+ */
 final class KeyPrefetch {
     private static final int BATCH = 64;
 

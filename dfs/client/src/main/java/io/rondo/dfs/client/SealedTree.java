@@ -11,11 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The content of a sealed directory. Its manifest lists only files, by relative paths; the directories within it are those
- * that these paths go through. The empty path is the sealed directory itself. Immutable.
+ * The content of a sealed directory. Its manifest lists only files, by relative paths; the directories within it are
+ * those that these paths go through. The empty path is the sealed directory itself. Immutable.
  */
 final class SealedTree {
-    /** The character after the slash, so that a directory's path with it is greater than all paths below the directory. */
+    /**
+     * The character after the slash, so that a directory's path with it is greater than all paths below the directory.
+     */
     private static final char AFTER_SLASH = '/' + 1;
 
     private final NavigableMap<String, SealedFile> files = new TreeMap<>();

@@ -26,7 +26,9 @@ public final class RondoStorage implements Storage {
         return "rondo";
     }
 
-    /** Directories have no identity: those within a sealed one share its inode, and would be taken for a loop of links. */
+    /**
+     * Directories have no identity: those within a sealed one share its inode, and would be taken for a loop of links.
+     */
     private static Entry entry(PathStatus status, FileIdentity identity) {
         return new Entry(
                 StoreUri.of(status.path()),

@@ -18,7 +18,9 @@ public final class Storages {
 
     private final Function<String, Storage> others;
 
-    /** For an engine without Rondo's store. {@code others} gives the storage of each scheme but {@code file}, or throws. */
+    /**
+     * For an engine without Rondo's store. {@code others} gives the storage of each scheme but {@code file}, or throws.
+     */
     public static Storages localAnd(Function<String, Storage> others) {
         return new Storages(new LocalStorage(), others);
     }

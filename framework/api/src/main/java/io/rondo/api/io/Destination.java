@@ -1,8 +1,8 @@
 package io.rondo.api.io;
 
 /**
- * What a plan can write to: a directory of files, as an {@link io.rondo.api.Output}, or a {@link Sink}. The engine commits
- * files itself; a sink brings a committer. Other implementations are refused.
+ * What a plan can write to: a directory of files, as an {@link io.rondo.api.Output}, or a {@link Sink}. The engine
+ * commits files itself; a sink brings a committer. Other implementations are refused.
  */
 public interface Destination<K, V> {
     /**

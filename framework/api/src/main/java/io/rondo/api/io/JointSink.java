@@ -8,8 +8,8 @@ public interface JointSink<K, V> extends Sink<K, V> {
     Object group();
 
     /**
-     * Makes the committer of a group, as {@link Sink#committer} does for one sink. {@link Committer#prepare} gets what the
-     * writers of all its sinks have returned.
+     * Makes the committer of a group, as {@link Sink#committer} does for one sink. {@link Committer#prepare} gets what
+     * the writers of all its sinks have returned.
      *
      * @param sinks those of the group in the order of the program; this is the first
      */

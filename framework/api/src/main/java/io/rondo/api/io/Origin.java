@@ -1,8 +1,9 @@
 package io.rondo.api.io;
 
 /**
- * What a plan can read: files, as an {@link io.rondo.api.Input}, or a {@link Source}. The engine finds, cuts and opens files
- * itself, in its storage and with the submitter's rights; a source does that on its own. Other implementations are refused.
+ * What a plan can read: files, as an {@link io.rondo.api.Input}, or a {@link Source}. The engine finds, cuts and opens
+ * files itself, in its storage and with the submitter's rights; a source does that on its own. Other implementations
+ * are refused.
  */
 public interface Origin<K, V> {
     /** The class of the keys. */

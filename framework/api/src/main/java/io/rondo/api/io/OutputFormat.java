@@ -18,8 +18,9 @@ public interface OutputFormat<K, V> {
     }
 
     /**
-     * Whether its writers take, in place of a String or a {@code byte[]}, a {@link ByteView} of its bytes, a String's in UTF-8, and
-     * write the same. The view is valid during the call only. A format that does is faster where records are passed on unchanged.
+     * Whether its writers take, in place of a String or a {@code byte[]}, a {@link ByteView} of its bytes, a String's
+     * in UTF-8, and write the same. The view is valid during the call only. A format that does is faster where records
+     * are passed on unchanged.
      */
     default boolean takesViews() {
         return false;
@@ -31,7 +32,8 @@ public interface OutputFormat<K, V> {
     }
 
     /**
-     * The same format with a compression within its files, as Parquet has. Empty if {@link io.rondo.api.Output#compressed} is to compress them as a whole.
+     * The same format with a compression within its files, as Parquet has. Empty if
+     * {@link io.rondo.api.Output#compressed} is to compress them as a whole.
      *
      * @throws IllegalArgumentException if the format does not have that compression
      */
@@ -40,7 +42,8 @@ public interface OutputFormat<K, V> {
     }
 
     /**
-     * The format for values of this class. Called when the program is defined, so that a format with a schema can derive it.
+     * The format for values of this class. Called when the program is defined, so that a format with a schema can
+     * derive it.
      *
      * @param valueType Object if the program does not show it
      * @throws io.rondo.api.IllegalPlan if such values cannot be written

@@ -14,8 +14,8 @@ public interface RecordReader<K, V> extends Closeable {
     V value();
 
     /**
-     * The byte of the file at which the current record begins, for messages and progress. In a compressed file, the number of
-     * compressed bytes that have been read. -1 if there is no such number.
+     * The byte of the file at which the current record begins, for messages and progress. In a compressed file, the
+     * number of compressed bytes that have been read. -1 if there is no such number.
      */
     default long offset() {
         return -1;

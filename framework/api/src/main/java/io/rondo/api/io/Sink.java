@@ -1,16 +1,16 @@
 package io.rondo.api.io;
 
 /**
- * Writes records to a system other than files, and takes part in the job's commit: all outputs of a job are published, or
- * none. The program makes it anew wherever it is defined. Making it should be cheap, and open nothing.
+ * Writes records to a system other than files, and takes part in the job's commit: all outputs of a job are published,
+ * or none. The program makes it anew wherever it is defined. Making it should be cheap, and open nothing.
  *
- * <p>An {@link io.rondo.api.IllegalPlan} from {@link #open} or a writer ends the job at once, with its message. After any other
- * exception the task is repeated.
+ * <p>An {@link io.rondo.api.IllegalPlan} from {@link #open} or a writer ends the job at once, with its message. After
+ * any other exception the task is repeated.
  */
 public interface Sink<K, V> extends Destination<K, V> {
     /**
-     * Begins to write. Called once in each attempt; for a named output, only at its first record. Two attempts of one task may
-     * write at the same time, and a task may run again after it has prepared.
+     * Begins to write. Called once in each attempt; for a named output, only at its first record. Two attempts of one
+     * task may write at the same time, and a task may run again after it has prepared.
      */
     SinkWriter<K, V> open(Attempt attempt) throws Exception;
 

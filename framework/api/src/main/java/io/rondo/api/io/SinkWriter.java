@@ -15,7 +15,10 @@ public interface SinkWriter<K, V> extends Closeable {
      */
     String prepare() throws Exception;
 
-    /** Called once, after {@link #prepare} or in place of it. Must keep what was prepared; the committer removes leftovers. */
+    /**
+     * Called once, after {@link #prepare} or in place of it. Must keep what was prepared; the committer removes
+     * leftovers.
+     */
     @Override
     void close() throws IOException;
 }

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * and part files named and written as on a cluster. A byte view is overwritten as soon as it is no longer valid, so
  * that code that keeps one too long shows at once.
  *
- * <p>Paths are local files. Sinks are written and committed for real. The artifact {@code rondo-minicluster} must be on the class path.
+ * <p>Paths are local files. Sinks are written and committed for real. The artifact {@code rondo-minicluster} must be on
+ * the class path.
  */
 public final class LocalJobRunner {
     private LocalJobRunner() {}
@@ -44,7 +45,8 @@ public final class LocalJobRunner {
      * Runs a job to its end.
      *
      * @throws io.rondo.api.IllegalPlan if the program describes a job that cannot run
-     * @throws Exception unchanged from the program's mappers and reducers; or if the job is refused, for example because an input is missing or an output exists
+     * @throws Exception unchanged from the program's mappers and reducers; or if the job is refused, for example
+     *     because an input is missing or an output exists
      */
     public static Result run(TestJob job) throws Exception {
         return run(() -> Plans.program(job.program()), job);

@@ -8,12 +8,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Counts different values by their hashes. It keeps up to 256 hashes in an array, so that small groups take little memory. Beyond that it uses a
- * HyperLogLog sketch (Flajolet et al., 2007). The result does not depend on the order of the merges.
+ * Counts different values by their hashes. It keeps up to 256 hashes in an array, so that small groups take little
+ * memory. Beyond that it uses a HyperLogLog sketch (Flajolet et al., 2007). The result does not depend on the order of
+ * the merges.
  */
 final class DistinctCount {
     private static final int MAX_HASHES = 256;
-    /** The sketch has 2^12 registers in 3 KiB, more than the hashes ever take. So the length of an encoding tells which of the two it holds. */
+    /**
+     * The sketch has 2^12 registers in 3 KiB, more than the hashes ever take. So the length of an encoding tells which
+     * of the two it holds.
+     */
     private static final int PRECISION = 12;
 
     /** Sorted; empty if there is a sketch. */

@@ -103,7 +103,8 @@ public final class Codecs {
         ScalaTypes.refuseUnsupported(type, use == Use.KEY);
         if (use == Use.KEY) {
             throw new NoCodecException("The type " + type + " cannot be a key: Rondo compares the bytes of keys, and"
-                    + " those of equal values may differ. Make it a record of standard types, or use one of its fields as the"
+                    + " those of equal values may differ."
+                    + " Make it a record of standard types, or use one of its fields as the"
                     + " key, such as its name.");
         }
         return fallback(type);
@@ -132,7 +133,8 @@ public final class Codecs {
         }
         throw new NoCodecException("There is no codec for " + type + ". "
                 + (!concrete
-                        ? "It does not determine the class of the values. Use that class, or a sealed interface of records."
+                        ? "It does not determine the class of the values."
+                                + " Use that class, or a sealed interface of records."
                         : "Make it a record of standard types"
                                 + (hasFallback ? "." : ", or put rondo-kryo on the class path.")));
     }

@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length before it.
- * Elements whose order has no meaning are sorted by their bytes, so that equal sets or maps have equal encodings.
+ * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length
+ * before it. Elements whose order has no meaning are sorted by their bytes, so that equal sets or maps have equal
+ * encodings.
  */
 final class CollectionCodec<T> implements Codec<T> {
     private final String name;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Encodes a key that is a record, or a similar class ({@link Properties}), as the encodings of its components, one after the other.
- * So records are ordered by their components, with null first.
+ * Encodes a key that is a record, or a similar class ({@link Properties}), as the encodings of its components, one
+ * after the other. So records are ordered by their components, with null first.
  *
  * <p>A primitive component is written as it is. Any other component of fixed length has 0x01 before it, or is 0x00 for
  * null. All other components are escaped and terminated: 0x00 becomes 0x00 0xFF, 0x00 0x01 is the end, and null is 0x00

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Encodes a record that is a value. It need not sort, so unlike {@link RecordCodec} it escapes nothing: a primitive component
- * is written as it is, and any other with its length before it.
+ * Encodes a record that is a value. It need not sort, so unlike {@link RecordCodec} it escapes nothing: a primitive
+ * component is written as it is, and any other with its length before it.
  */
 final class RecordValueCodec<T> implements Codec<T> {
     private final String name;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the type of a function's results. The serialized form of a lambda has its instantiated method type, which names the
- * class that the compiler inferred. Type arguments are known only if a named method declares them.
+ * Finds the type of a function's results. The serialized form of a lambda has its instantiated method type, which names
+ * the class that the compiler inferred. Type arguments are known only if a named method declares them.
  */
 public final class ResultTypes {
     private ResultTypes() {}

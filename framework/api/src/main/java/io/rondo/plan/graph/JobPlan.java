@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The checked description of a job by a {@link io.rondo.api.Program}, with the user's functions as objects. The client and
- * each attempt create their own; only the {@link #fingerprint} is sent. For one thread.
+ * The checked description of a job by a {@link io.rondo.api.Program}, with the user's functions as objects. The client
+ * and each attempt create their own; only the {@link #fingerprint} is sent. For one thread.
  *
  * @param steps by their ids; each comes after its inputs
  */

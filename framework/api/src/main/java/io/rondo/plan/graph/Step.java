@@ -3,7 +3,8 @@ package io.rondo.plan.graph;
 import java.util.List;
 
 /**
- * A step of a plan. One method of the API may make several: {@code count} maps each value to 1, and gathers with a fold.
+ * A step of a plan. One method of the API may make several: {@code count} maps each value to 1, and gathers with a
+ * fold.
  *
  * @param id its place in the plan, the same on every machine
  * @param verb the name of the API's method that made it, such as {@code filter}

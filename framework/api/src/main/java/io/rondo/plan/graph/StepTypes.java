@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The types of a step's records. They are found only when a codec or a schema needs them, since Java does not keep all. A
- * supplier throws an {@link IllegalPlan} that says how to make its type known.
+ * The types of a step's records. They are found only when a codec or a schema needs them, since Java does not keep all.
+ * A supplier throws an {@link IllegalPlan} that says how to make its type known.
  *
  * @param positions whether the keys say only where a record stood in its source
  */

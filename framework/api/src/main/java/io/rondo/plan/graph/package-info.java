@@ -1,2 +1,5 @@
-/** A defined program: a graph of steps that names no engine and knows no sizes. Start with {@link io.rondo.plan.graph.JobPlan}. */
+/**
+ * A defined program: a graph of steps that names no engine and knows no sizes. Start with
+ * {@link io.rondo.plan.graph.JobPlan}.
+ */
 package io.rondo.plan.graph;

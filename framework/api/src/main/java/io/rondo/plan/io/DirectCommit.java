@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Commits a job's sinks from one process, for an engine without a journal. The engine calls {@link #reserve}, runs the tasks,
- * calls {@link #prepare} and {@link #publish}, and closes it in any case. No step is repeated.
+ * Commits a job's sinks from one process, for an engine without a journal. The engine calls {@link #reserve}, runs the
+ * tasks, calls {@link #prepare} and {@link #publish}, and closes it in any case. No step is repeated.
  */
 public final class DirectCommit implements AutoCloseable {
     private final List<Participant> participants;

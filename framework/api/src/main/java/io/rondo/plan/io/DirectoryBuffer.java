@@ -19,8 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Holds a task's records by directory, so that their files can be written one after the other: an open Parquet or compressed
- * file takes megabytes. When the buffer is full, each directory's records go to a temporary file as one block.
+ * Holds a task's records by directory, so that their files can be written one after the other: an open Parquet or
+ * compressed file takes megabytes. When the buffer is full, each directory's records go to a temporary file as one
+ * block.
  */
 final class DirectoryBuffer implements Closeable {
     /** Each directory adds a file to the task's manifest, whose size is limited. */
@@ -87,7 +88,10 @@ final class DirectoryBuffer implements Closeable {
         }
     }
 
-    /** The records of one directory. Each block's header names the block before, so memory does not grow with their number. */
+    /**
+     * The records of one directory. Each block's header names the block before, so memory does not grow with their
+     * number.
+     */
     final class Directory {
         private static final int HEADER = Long.BYTES + Integer.BYTES;
 

@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Makes safe paths of the directory names that a program takes from its data. Characters are escaped as Hive does, so Hive and
- * Spark read the values of {@code country=…} as they were. Different names stay different, but for null and the empty one.
+ * Makes safe paths of the directory names that a program takes from its data. Characters are escaped as Hive does, so
+ * Hive and Spark read the values of {@code country=…} as they were. Different names stay different, but for null and
+ * the empty one.
  */
 final class DirectoryNames {
     private static final String ESCAPED = "\"#%'*:?\\{}[]^";
@@ -41,7 +42,9 @@ final class DirectoryNames {
         return checked(path.toString());
     }
 
-    /** Readers skip names that begin with a dot or an underscore, and a directory must not take the name of a part file. */
+    /**
+     * Readers skip names that begin with a dot or an underscore, and a directory must not take the name of a part file.
+     */
     private static boolean needsEscape(String name, int at, boolean first) {
         char c = name.charAt(at);
         if (c == '/') {

@@ -18,7 +18,8 @@ public interface OutputHost {
     /**
      * Creates a file that is private to the attempt. It may be closed more than once.
      *
-     * @param path where it is published within the output, such as {@code country=NL/part-r-00003.csv}; a path, not a URI
+     * @param path where it is published within the output, such as {@code country=NL/part-r-00003.csv}; a path, not a
+     *     URI
      */
     OutputFile create(int output, String path) throws IOException;
 

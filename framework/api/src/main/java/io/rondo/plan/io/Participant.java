@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The sinks of a job that share a committer: one sink, or a group of joint ones. Each step makes a new committer and closes it.
- * What a sink throws comes as a {@link ConnectorFailure}.
+ * The sinks of a job that share a committer: one sink, or a group of joint ones. Each step makes a new committer and
+ * closes it. What a sink throws comes as a {@link ConnectorFailure}.
  */
 public final class Participant {
     /** Limits what writers and committers return, since manifests and the journal hold it. */

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Writes the records of one attempt to part files and sinks. An engine asks for emitters, calls {@link #prepare} after the last
- * record, and closes it in any case. What a sink throws comes as a {@link ConnectorFailure}. For one thread.
+ * Writes the records of one attempt to part files and sinks. An engine asks for emitters, calls {@link #prepare} after
+ * the last record, and closes it in any case. What a sink throws comes as a {@link ConnectorFailure}. For one thread.
  */
 public final class TaskOutputs implements Closeable {
     private final StageGraph graph;
@@ -49,7 +49,10 @@ public final class TaskOutputs implements Closeable {
         this.open = new OpenOutput[graph.plan().outputs().size()];
     }
 
-    /** Opens an output at once, so that an attempt without records leaves an empty file, unless it writes to directories. */
+    /**
+     * Opens an output at once, so that an attempt without records leaves an empty file, unless it writes to
+     * directories.
+     */
     @SuppressWarnings("unchecked")
     public Emitter<Object, Object> open(int output) throws IOException {
         if (open[output] == null) {

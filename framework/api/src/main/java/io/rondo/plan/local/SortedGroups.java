@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Groups records that are sorted by their encoded keys, as simply as possible. Values are folded where keys are equal. A byte
- * view is overwritten as soon as it is no longer valid. For one thread.
+ * Groups records that are sorted by their encoded keys, as simply as possible. Values are folded where keys are equal.
+ * A byte view is overwritten as soon as it is no longer valid. For one thread.
  */
 public final class SortedGroups<K, V> implements Groups<K, V> {
     private final ShuffleShape<K, V> shape;

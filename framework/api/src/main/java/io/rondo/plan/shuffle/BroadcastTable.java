@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * All records of a shuffle in a hash table, for lookups and hash joins. Records stay encoded, so the table is compact, and
- * the tasks of a process can share it. One thread fills it; after that any number may read.
+ * All records of a shuffle in a hash table, for lookups and hash joins. Records stay encoded, so the table is compact,
+ * and the tasks of a process can share it. One thread fills it; after that any number may read.
  *
  * <pre>
  * slot   hash:32 address:32                                0 if free; open addressing
@@ -163,9 +163,9 @@ public final class BroadcastTable {
         }
 
         /**
-         * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table misses the
-         * cache twice. The short loops here let the processor wait for many misses at the same time (group prefetching: Chen et
-         * al., ICDE 2004).
+         * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table
+         * misses the cache twice. The short loops here let the processor wait for many misses at the same time (group
+         * prefetching: Chen et al., ICDE 2004).
          */
         public int[] findAll(Object[] wanted, int count) {
             int[] ends = new int[count + 1];

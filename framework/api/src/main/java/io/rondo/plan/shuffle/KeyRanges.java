@@ -19,8 +19,8 @@ public final class KeyRanges {
     public record Sample(byte[] key, double weight) {}
 
     /**
-     * The upper bounds (exclusive) of all ranges but the last, ascending. There are fewer if the sample has few distinct
-     * keys, and none only if it is empty or there is one range.
+     * The upper bounds (exclusive) of all ranges but the last, ascending. There are fewer if the sample has few
+     * distinct keys, and none only if it is empty or there is one range.
      */
     public static List<byte[]> boundaries(List<Sample> samples, int ranges) {
         List<Sample> sorted = new ArrayList<>(samples);

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * How records pass through the shuffle. {@code boundaries} are the upper bounds (exclusive) of the key ranges of a
- * total order. Without boundaries and partitioner, the part of the key that determines the group is hashed. Only that part is compared with
- * boundaries, so that no range ends inside a group. For the thread of one task.
+ * total order. Without boundaries and partitioner, the part of the key that determines the group is hashed. Only that
+ * part is compared with boundaries, so that no range ends inside a group. For the thread of one task.
  */
 public record ShuffleShape<K, V>(
         Codec<K> keys,

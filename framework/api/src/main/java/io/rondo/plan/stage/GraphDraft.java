@@ -70,7 +70,12 @@ final class GraphDraft {
     }
 
     Shuffle send(
-            Step step, PlacedOperator records, ShuffleFormat format, int partitions, List<byte[]> boundaries, int planner) {
+            Step step,
+            PlacedOperator records,
+            ShuffleFormat format,
+            int partitions,
+            List<byte[]> boundaries,
+            int planner) {
         Shuffle shuffle = new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner);
         senders.add(add(step, new Operation.Send(shuffle), records).stages());
         for (StageDraft stage : records.stages()) {
@@ -111,8 +116,8 @@ final class GraphDraft {
     }
 
     /**
-     * Holds records in a shuffle for a stage of their own, which may wait for their present stages. Computing them a second
-     * time would count them twice.
+     * Holds records in a shuffle for a stage of their own, which may wait for their present stages. Computing them a
+     * second time would count them twice.
      */
     PlacedOperator hold(Step step, PlacedOperator records, Codec<Object> pairs, int partitions) {
         ShuffleFormat format = new ShuffleFormat(

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the client found out or chose for a job. It is stored with the job, so that each attempt on any worker cuts the same
- * stages and writes the same bytes.
+ * What the client found out or chose for a job. It is stored with the job, so that each attempt on any worker cuts the
+ * same stages and writes the same bytes.
  *
  * @param splits the number of splits of each input
  * @param steps by the steps' ids

@@ -11,8 +11,8 @@ import io.rondo.plan.graph.Step;
  *
  * <ol>
  *   <li>The left side is sorted by the key already: its stage merges the right side in.
- *   <li>The right side is computed first and measured. A planning task chooses whether it goes to every task of the left
- *       side, or both are merged. The graph has both ways, and the steps after the join run at the end of each.
+ *   <li>The right side is computed first and measured. A planning task chooses whether it goes to every task of the
+ *       left side, or both are merged. The graph has both ways, and the steps after the join run at the end of each.
  *   <li>The right side is sorted already: its stage merges the left side in.
  *   <li>Both sides are shuffled, and a new stage merges them.
  * </ol>
@@ -57,7 +57,10 @@ final class JoinCutter {
         return merge(join, shuffled(join, left), right);
     }
 
-    /** Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of the tasks that the join would get; otherwise a new shuffle is faster. */
+    /**
+     * Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of
+     * the tasks that the join would get; otherwise a new shuffle is faster.
+     */
     private boolean canMergeInto(PlacedOperator sorted, PlacedOperator other, ShuffleFormat format) {
         Shuffle shuffle = sorted.sortedBy();
         return shuffle != null

@@ -37,7 +37,10 @@ public sealed interface Operation {
     /** Joins each record, as the left side, with a table of the whole right side. */
     record HashJoin(Action.Join join, Shuffle right) implements Operation {}
 
-    /** Joins records that come in the order of their keys, as the left side, with the task's partition of the right side. */
+    /**
+     * Joins records that come in the order of their keys, as the left side, with the task's partition of the right
+     * side.
+     */
     record MergeJoin(Action.Join join, Shuffle right) implements Operation {}
 
     /** Makes each record a pair, for a shuffle that holds the records until a later stage, in their order. */

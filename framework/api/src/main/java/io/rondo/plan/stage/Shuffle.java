@@ -35,7 +35,9 @@ public record Shuffle(int id, int step, ShuffleFormat format, int partitions, Li
         return shape(List.of());
     }
 
-    /** How a task groups a partition without decoding it. For shuffles without a fold, whose whole key makes a group. */
+    /**
+     * How a task groups a partition without decoding it. For shuffles without a fold, whose whole key makes a group.
+     */
     public ShuffleShape<ByteView, ByteView> encoded() {
         return new ShuffleShape<>(BYTES, BYTES, Optional.empty(), Optional.empty(), List.of(), partitions);
     }

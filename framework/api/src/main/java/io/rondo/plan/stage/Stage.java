@@ -6,7 +6,8 @@ import java.util.List;
  * Tasks of one kind: what runs between two shuffles. Stages name each other by their index.
  *
  * @param index its place among the job's stages; each comes after those that it reads or awaits
- * @param heads the operator with which its tasks begin; in a map stage, one for each input, in the order of their splits
+ * @param heads the operator with which its tasks begin; in a map stage, one for each input, in the order of their
+ *     splits
  * @param steps the names of its steps, for display
  * @param reads the stages that send a shuffle of which each task takes a partition
  * @param awaits the planning stages whose choice its tasks need, and the stages whose records they need as a table

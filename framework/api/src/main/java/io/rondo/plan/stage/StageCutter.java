@@ -74,7 +74,10 @@ final class StageCutter {
         return graph.add(step, new Operation.Union(), united(step));
     }
 
-    /** The unions that only one other union takes. Placing each link of such a chain would take quadratic time and memory. */
+    /**
+     * The unions that only one other union takes. Placing each link of such a chain would take quadratic time and
+     * memory.
+     */
     private BitSet innerUnions() {
         BitSet taken = new BitSet();
         BitSet inner = new BitSet();

@@ -53,7 +53,9 @@ final class StageDraft {
         }
     }
 
-    /** Orders the stages. Map stages that differ only in their input become one, so a union of many inputs is one stage. */
+    /**
+     * Orders the stages. Map stages that differ only in their input become one, so a union of many inputs is one stage.
+     */
     static List<Stage> finish(List<StageDraft> drafts) {
         List<StageDraft> kept = new ArrayList<>();
         Map<StageDraft, Integer> indexes = new HashMap<>();

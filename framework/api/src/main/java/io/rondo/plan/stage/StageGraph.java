@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A plan cut into stages. An engine runs their tasks, each by a pipeline, and moves the shuffles. For one thread, as the plan.
+ * A plan cut into stages. An engine runs their tasks, each by a pipeline, and moves the shuffles. For one thread, as
+ * the plan.
  *
  * @param lookups the shuffles that hold the records of lookups, by the steps that made them
  */

@@ -10,8 +10,8 @@ import io.rondo.plan.shuffle.BroadcastTable;
 import java.util.function.UnaryOperator;
 
 /**
- * Joins each record of the left side with its partners in a table of the whole right side. Immutable records are joined in
- * batches, since the table finds many keys at once faster than one after the other.
+ * Joins each record of the left side with its partners in a table of the whole right side. Immutable records are joined
+ * in batches, since the table finds many keys at once faster than one after the other.
  */
 final class HashJoin implements Mapper<Object, Object, Object, Object> {
     private static final int BATCH = 64;

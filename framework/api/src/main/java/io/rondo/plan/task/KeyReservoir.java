@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Takes a uniform sample of a task's keys (Vitter's Algorithm R), and emits each with the number of records that it stands
- * for. The task's number is the seed, so each attempt takes the same sample.
+ * Takes a uniform sample of a task's keys (Vitter's Algorithm R), and emits each with the number of records that it
+ * stands for. The task's number is the seed, so each attempt takes the same sample.
  */
 final class KeyReservoir implements Mapper<Object, Object, Object, Object> {
     /** With this many samples for each range, the sizes of the ranges differ by some percent. */

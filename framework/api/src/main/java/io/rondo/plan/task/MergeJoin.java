@@ -17,8 +17,8 @@ import java.util.Iterator;
 import java.util.function.UnaryOperator;
 
 /**
- * Joins two sides that are sorted by their encoded keys. It is given the records of the left side, and reads the right side
- * as far as each key. It buffers the right values of one key; a cogroup buffers the left ones too.
+ * Joins two sides that are sorted by their encoded keys. It is given the records of the left side, and reads the right
+ * side as far as each key. It buffers the right values of one key; a cogroup buffers the left ones too.
  */
 final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeable {
     private final JoinType type;

@@ -27,8 +27,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * The operators of one attempt, each connected to the next. An engine calls {@link #setup}, gives it the task's records or
- * groups, calls {@link #cleanup}, and closes it in any case. Exceptions of user code pass unchanged. For one thread.
+ * The operators of one attempt, each connected to the next. An engine calls {@link #setup}, gives it the task's records
+ * or groups, calls {@link #cleanup}, and closes it in any case. Exceptions of user code pass unchanged. For one thread.
  */
 public final class Pipeline implements AutoCloseable {
     private final StageGraph graph;
@@ -91,8 +91,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * The emitter for an operator's records. Consumers that only encode a record get it first. Of the others, the last gets
-     * the record itself and the rest get copies, so that none sees what another has changed.
+     * The emitter for an operator's records. Consumers that only encode a record get it first. Of the others, the last
+     * gets the record itself and the rest get copies, so that none sees what another has changed.
      *
      * @param ofUser whether the user's code emits, which may use a record again and catch exceptions
      */
@@ -234,7 +234,8 @@ public final class Pipeline implements AutoCloseable {
     /**
      * The choice of a planning task, after its last record.
      *
-     * @param maxBytes the limit of the encoded choice, at least a few thousand; a total order gets fewer ranges if its boundaries take more
+     * @param maxBytes the limit of the encoded choice, at least a few thousand; a total order gets fewer ranges if its
+     *     boundaries take more
      */
     public byte[] choice(int maxBytes) {
         return planning.choose(maxBytes);

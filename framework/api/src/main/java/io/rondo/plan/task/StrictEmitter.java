@@ -25,8 +25,8 @@ public final class StrictEmitter<K, V> implements Emitter<K, V> {
         try {
             thread.require();
             if (writing) {
-                throw new IllegalStateException(
-                        "emit was called again while it was writing a record. Emit from map, reduce, setup or cleanup.");
+                throw new IllegalStateException("emit was called again while it was writing a record."
+                        + " Emit from map, reduce, setup or cleanup.");
             }
             writing = true;
             out.emit(key, value);

@@ -15,8 +15,8 @@ public interface TaskHost {
     TaskContext context();
 
     /**
-     * Takes the task's records for a shuffle. Asked at most once for each. The emitter encodes a record before it returns,
-     * refuses other threads, and keeps its first failure.
+     * Takes the task's records for a shuffle. Asked at most once for each. The emitter encodes a record before it
+     * returns, refuses other threads, and keeps its first failure.
      */
     Emitter<Object, Object> send(Shuffle shuffle) throws Exception;
 

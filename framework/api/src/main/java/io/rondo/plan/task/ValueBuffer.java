@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * The encoded values of one key, which can be iterated over any number of times. Full blocks go to a temporary file, so a
- * key may have more values than fit into memory. For one thread.
+ * The encoded values of one key, which can be iterated over any number of times. Full blocks go to a temporary file, so
+ * a key may have more values than fit into memory. For one thread.
  */
 final class ValueBuffer implements Iterable<Object>, Closeable {
     private static final int BLOCK = 1 << 20;

@@ -121,7 +121,8 @@ public enum SettingKey {
             "rondo.fold-buffer",
             "0",
             SettingRule.SIZE,
-            "Keys that a task folds in memory, taking up to five times as much; 0 for 2m on a cluster, and by the heap without one."),
+            "Keys that a task folds in memory, taking up to five times as much;"
+                    + " 0 for 2m on a cluster, and by the heap without one."),
     REDUCERS(
             "rondo.reducers",
             "0",

@@ -58,8 +58,8 @@ final class TcpBulkServer implements BulkServer {
     private final DaemonThreads threads = new DaemonThreads("bulk");
 
     /**
-     * @param maxConnections how many authenticated ones may be open at once. A new one replaces the one that is idle for
-     *     longest, or else one of the caller with the most
+     * @param maxConnections how many authenticated ones may be open at once. A new one replaces the one that is idle
+     *     for longest, or else one of the caller with the most
      */
     TcpBulkServer(
             ServerSocketChannel listener,

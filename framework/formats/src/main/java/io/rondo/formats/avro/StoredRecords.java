@@ -24,8 +24,9 @@ import org.apache.avro.io.Decoder;
 import org.apache.avro.io.Encoder;
 
 /**
- * Keeps keys and values of any types that have codecs between two jobs. The files are Avro container files whose records have two fields
- * of bytes, {@code key} and {@code value}, as the codecs for values encode them. They are not compressed, since they live briefly.
+ * Keeps keys and values of any types that have codecs between two jobs. The files are Avro container files whose
+ * records have two fields of bytes, {@code key} and {@code value}, as the codecs for values encode them. They are not
+ * compressed, since they live briefly.
  */
 public final class StoredRecords {
     private static final String TYPES = "rondo.types";
@@ -33,7 +34,9 @@ public final class StoredRecords {
 
     private StoredRecords() {}
 
-    /** The format that writes such files. Throws {@link io.rondo.plan.codec.NoCodecException} if a type has no codec. */
+    /**
+     * The format that writes such files. Throws {@link io.rondo.plan.codec.NoCodecException} if a type has no codec.
+     */
     public static <K, V> OutputFormat<K, V> output(DataType keys, DataType values) {
         return new StoredFormat<>(keys, values);
     }

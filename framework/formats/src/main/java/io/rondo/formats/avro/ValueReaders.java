@@ -141,7 +141,10 @@ final class ValueReaders {
         return bytes;
     }
 
-    /** Logical types are found by name, since the library's versions know different ones. Unknown ones are ignored, as specified. */
+    /**
+     * Logical types are found by name, since the library's versions know different ones. Unknown ones are ignored, as
+     * specified.
+     */
     private static ValueReader logical(Schema schema, ValueReader physical) {
         return switch (schema.getType().getName() + " " + schema.getProp("logicalType")) {
             case "bytes decimal", "fixed decimal" -> {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Reads a slice of a CSV file. A slice cannot know whether it begins within quotes. But the first quoted line feed of a file is met by
- * a slice that began outside of them, and that one fails the job.
+ * Reads a slice of a CSV file. A slice cannot know whether it begins within quotes. But the first quoted line feed of a
+ * file is met by a slice that began outside of them, and that one fails the job.
  */
 final class CsvRows<R> extends LineRows<R> {
     private static final String MULTILINE = "If fields contain line feeds, use CsvOptions.DEFAULT.withMultiline()";

@@ -13,11 +13,14 @@ import java.util.Iterator;
 import java.util.Queue;
 
 /**
- * Parses rows with quotes. The parser gets one line at a time, so it asks for more within a row exactly if a quote is open. Each byte
- * is passed as one character: quotes and delimiters are ASCII, and fields are decoded later.
+ * Parses rows with quotes. The parser gets one line at a time, so it asks for more within a row exactly if a quote is
+ * open. Each byte is passed as one character: quotes and delimiters are ASCII, and fields are decoded later.
  */
 final class QuotedRows {
-    /** A CR without LF is data, as in all lines. The parser would end a row at it, so it gets this, whose low byte is a CR. */
+    /**
+     * A CR without LF is data, as in all lines. The parser would end a row at it, so it gets this, whose low byte is a
+     * CR.
+     */
     private static final char HIDDEN_CR = 0x100 | '\r';
 
     /** Supplies the rest of a row whose quote is open at the end of a line. */

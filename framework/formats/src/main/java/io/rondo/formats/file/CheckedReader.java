@@ -8,8 +8,9 @@ import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 
 /**
- * Tells bad data, which is the user's error, from a failure of the storage, which another attempt may not meet. Libraries throw the
- * same exceptions for both, so this reader watches the file itself. A file of no bytes has no records.
+ * Tells bad data, which is the user's error, from a failure of the storage, which another attempt may not meet.
+ * Libraries throw the same exceptions for both, so this reader watches the file itself. A file of no bytes has no
+ * records.
  */
 public final class CheckedReader<K, V> implements RecordReader<K, V> {
     /** Opens the reader of a format. Closing the file that it is given does nothing. */

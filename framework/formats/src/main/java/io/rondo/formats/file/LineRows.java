@@ -7,7 +7,10 @@ import io.rondo.plan.format.ByteLines;
 import io.rondo.plan.format.LineReader;
 import java.io.IOException;
 
-/** The base of readers that make records of lines. The engine's lines know slices, compressed files and byte order marks. */
+/**
+ * The base of readers that make records of lines. The engine's lines know slices, compressed files and byte order
+ * marks.
+ */
 public abstract class LineRows<R> implements SliceReader<Long, R> {
     private final LineReader<Long, ByteView> lines;
     private final boolean fromStart;

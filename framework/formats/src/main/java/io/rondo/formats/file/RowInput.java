@@ -9,7 +9,9 @@ import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.util.List;
 
-/** A format whose values are records and whose keys are positions. It reports bad data as {@link CheckedReader} does. */
+/**
+ * A format whose values are records and whose keys are positions. It reports bad data as {@link CheckedReader} does.
+ */
 public abstract class RowInput<R> implements InputFormat<Long, R> {
     protected final RowType<R> type;
     private final String format;

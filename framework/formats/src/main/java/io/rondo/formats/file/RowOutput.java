@@ -75,7 +75,9 @@ public final class RowOutput implements OutputFormat<Object, Record> {
         private final OutputStream out;
         private RowType<?> type = declared;
         private RowEncoding.Rows rows;
-        /** A row may be half written after a failure, so the file must fail even if the program catches the exception. */
+        /**
+         * A row may be half written after a failure, so the file must fail even if the program catches the exception.
+         */
         private Throwable failure;
 
         private boolean closed;

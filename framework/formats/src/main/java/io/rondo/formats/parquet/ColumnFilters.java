@@ -29,7 +29,9 @@ final class ColumnFilters {
         });
     }
 
-    /** @param signs the results of comparing a row's value with {@code value}, of -1, 0 and 1, that meet the condition */
+    /**
+     * @param signs the results of comparing a row's value with {@code value}, of -1, 0 and 1, that meet the condition
+     */
     static RowFilter comparison(RowType<?> row, String column, Object value, IntPredicate signs) {
         int field = field(row, column);
         if (!(row.fields().get(field).type() instanceof ScalarType type)
@@ -82,7 +84,10 @@ final class ColumnFilters {
                         .anyMatch(signs);
     }
 
-    /** The sort key of a minimum or maximum; null if the column's order is not the type's, as for numbers that are stored as text. */
+    /**
+     * The sort key of a minimum or maximum; null if the column's order is not the type's, as for numbers that are
+     * stored as text.
+     */
     private static Object limit(Object stored, PrimitiveType column, ScalarType type) {
         try {
             Object value = LogicalValues.of(column).apply(stored);

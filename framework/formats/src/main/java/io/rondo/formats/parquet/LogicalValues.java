@@ -28,7 +28,10 @@ final class LogicalValues {
 
     private LogicalValues() {}
 
-    /** A function from the column's Boolean, Integer, Long, Float, Double or Binary to what {@code ScalarType.convert} takes. */
+    /**
+     * A function from the column's Boolean, Integer, Long, Float, Double or Binary to what {@code ScalarType.convert}
+     * takes.
+     */
     static UnaryOperator<Object> of(PrimitiveType column) {
         LogicalTypeAnnotation logical = column.getLogicalTypeAnnotation();
         if (column.getPrimitiveTypeName() == PrimitiveTypeName.INT96) {

@@ -32,7 +32,10 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Type.Repetition;
 
-/** Reads the row groups whose middle lies in a slice, as Hadoop and Spark do. A key is the row's number in the file, from 0. */
+/**
+ * Reads the row groups whose middle lies in a slice, as Hadoop and Spark do. A key is the row's number in the file,
+ * from 0.
+ */
 final class ParquetRows<R> implements SliceReader<Long, R> {
     private static final String MAGIC = "PAR1";
     private static final String ENCRYPTED_MAGIC = "PARE";

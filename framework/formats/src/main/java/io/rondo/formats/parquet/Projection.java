@@ -27,7 +27,10 @@ import org.apache.parquet.schema.Type.Repetition;
 
 /** The part of a file's schema that a type needs, and the converter that assembles its values. */
 record Projection(Type schema, Converter converter) {
-    /** The projection of whole rows. {@code target} gets the values of each row's fields, in an array that is used again. */
+    /**
+     * The projection of whole rows. {@code target} gets the values of each row's fields, in an array that is used
+     * again.
+     */
     static Projection ofRows(MessageType stored, RowType<?> type, Consumer<Object[]> target) {
         return fields(stored, type, "", target);
     }

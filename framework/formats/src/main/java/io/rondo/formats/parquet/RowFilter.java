@@ -8,7 +8,8 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
  * A condition for one record class.
  *
  * @param row whether the values of a row's fields meet it
- * @param group whether some row of a row group may meet it, by the chunk of each field; null stands for a field without a single one
+ * @param group whether some row of a row group may meet it, by the chunk of each field; null stands for a field without
+ *     a single one
  */
 record RowFilter(Predicate<Object[]> row, Predicate<ColumnChunkMetaData[]> group) {
     static RowFilter allOf(List<RowFilter> parts) {

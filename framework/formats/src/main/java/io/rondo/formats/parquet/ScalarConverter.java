@@ -9,7 +9,9 @@ import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
 import org.apache.parquet.schema.PrimitiveType;
 
-/** Converts the values of a column to a Java type. An entry of a dictionary is converted once, when it is first used. */
+/**
+ * Converts the values of a column to a Java type. An entry of a dictionary is converted once, when it is first used.
+ */
 final class ScalarConverter extends PrimitiveConverter {
     private final PrimitiveType column;
     private final UnaryOperator<Object> logical;

@@ -11,11 +11,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * A condition on the rows of a Parquet input. Exactly the rows that meet it are read, and row groups whose statistics rule it out are
- * not fetched.
+ * A condition on the rows of a Parquet input. Exactly the rows that meet it are read, and row groups whose statistics
+ * rule it out are not fetched.
  *
- * <p>A column is a component of the record. Values are converted to its type, so "2024-01-31" will do for a LocalDate. Text, enums and
- * UUIDs compare by the bytes of their text. Null and NaN meet no comparison.
+ * <p>A column is a component of the record. Values are converted to its type, so "2024-01-31" will do for a LocalDate.
+ * Text, enums and UUIDs compare by the bytes of their text. Null and NaN meet no comparison.
  */
 public final class Where {
     /** The condition that all rows meet. */

@@ -26,9 +26,9 @@ final class ColumnTypes {
                     + " is not. Map the values to such a record.");
         }
         if (depth > MAX_DEPTH) {
-            throw new IllegalPlan(
-                    "The record " + type.getName()
-                            + " contains itself, so it has no fixed columns. Put the nested values into a list of another type.");
+            throw new IllegalPlan("The record " + type.getName()
+                    + " contains itself, so it has no fixed columns."
+                    + " Put the nested values into a list of another type.");
         }
         Map<TypeVariable<?>, DataType> bound = new HashMap<>();
         TypeVariable<?>[] variables = type.getTypeParameters();

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The digits with which Avro and Parquet write the BigDecimals of a component. Without it they are 38 and 18, as in Spark. */
+/**
+ * The digits with which Avro and Parquet write the BigDecimals of a component. Without it they are 38 and 18, as in
+ * Spark.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Decimal {

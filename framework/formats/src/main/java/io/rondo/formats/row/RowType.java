@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The columns of a record class. A reader finds its columns with {@link #positionsIn}, converts their values with {@link ScalarType#convert}
- * and calls {@link #create}; a writer calls {@link #get}. Safe for several threads.
+ * The columns of a record class. A reader finds its columns with {@link #positionsIn}, converts their values with
+ * {@link ScalarType#convert} and calls {@link #create}; a writer calls {@link #get}. Safe for several threads.
  */
 public final class RowType<R> implements ColumnType {
     private static final int LISTED_COLUMNS = 40;
@@ -108,7 +108,10 @@ public final class RowType<R> implements ColumnType {
         return List.copyOf(scalars);
     }
 
-    /** The index of the field for a column, or -1. Unless a name is equal, case, underscores, hyphens and spaces are ignored. */
+    /**
+     * The index of the field for a column, or -1. Unless a name is equal, case, underscores, hyphens and spaces are
+     * ignored.
+     */
     public int fieldOf(String column) {
         Integer exact = byName.get(column);
         return exact != null ? exact : byLooseName.getOrDefault(loose(column), -1);

@@ -16,7 +16,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A type without parts. It converts what files and databases hold into its Java class; what does not fit is a {@link BadValue}. */
+/**
+ * A type without parts. It converts what files and databases hold into its Java class; what does not fit is a
+ * {@link BadValue}.
+ */
 public final class ScalarType implements ColumnType {
     /** How formats with types store the values. */
     public enum Kind {
@@ -127,8 +130,8 @@ public final class ScalarType implements ColumnType {
     }
 
     /**
-     * Converts a number, text, bytes, UUID or value of {@code java.time} into this type; null stays null. Only float and double round.
-     * Times without a zone are in UTC.
+     * Converts a number, text, bytes, UUID or value of {@code java.time} into this type; null stays null. Only float
+     * and double round. Times without a zone are in UTC.
      */
     public Object convert(Object value) {
         if (value == null || value.getClass() == javaClass) {

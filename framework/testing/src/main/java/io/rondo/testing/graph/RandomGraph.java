@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A random graph of steps on random data, made from a seed. A test writes its inputs, runs {@link Job} on any engine, and has
- * the results checked against a computation on lists.
+ * A random graph of steps on random data, made from a seed. A test writes its inputs, runs {@link Job} on any engine,
+ * and has the results checked against a computation on lists.
  */
 public final class RandomGraph {
     private static final int MAX_STEPS = 8;
@@ -38,7 +38,9 @@ public final class RandomGraph {
 
     private record Node(RandomStep step, int rows, int others, int parameter) {}
 
-    /** Takes the seed, the directory of the inputs, and the directory for the outputs, which are named by their number. */
+    /**
+     * Takes the seed, the directory of the inputs, and the directory for the outputs, which are named by their number.
+     */
     public static final class Job implements Program {
         @Override
         public void define(Plan plan, Args args) {

@@ -22,7 +22,7 @@ final class SplitHosts {
         this.maps = maps;
     }
 
-    /** Adds the next splits, and returns whether more are expected.  */
+    /** Adds the next splits, and returns whether more are expected. */
     boolean add(List<InputSplit> splits) {
         for (InputSplit split : splits.subList(0, Math.min(splits.size(), maps - all.size()))) {
             all.add(shared(split.hosts()));

@@ -10,8 +10,8 @@ import org.apache.spark.storage.StorageLevel;
 import scala.Tuple2;
 
 /**
- * The example {@code pagerank} for Spark. The links are partitioned once and kept. The ranks have the same partitioner, so
- * the join moves nothing, and an iteration has one shuffle, whose shares are summed before they travel.
+ * The example {@code pagerank} for Spark. The links are partitioned once and kept. The ranks have the same partitioner,
+ * so the join moves nothing, and an iteration has one shuffle, whose shares are summed before they travel.
  */
 final class SparkPageRank {
     private static final double DAMPING = 0.85;

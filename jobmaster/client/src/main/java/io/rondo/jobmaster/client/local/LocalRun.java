@@ -42,8 +42,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task defines the
- * plan anew, so that none sees another's mapper or reducer.
+ * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task
+ * defines the plan anew, so that none sees another's mapper or reducer.
  */
 final class LocalRun {
     private final LocalEngine.Job job;

@@ -121,8 +121,8 @@ public final class WorkerProtocol {
         /** The progress between 0 and 1, and the counters so far. */
         record Progress(AttemptId attempt, double fraction, Map<String, Long> counters) implements Report {
             /**
-             * The most that a task which reads a shuffle reports until it has fetched all its inputs; a map reports 0. The master
-             * leaves a task that is further in its slot when an input is lost.
+             * The highest progress that a task reports while it fetches a shuffle; a map reports 0 while it fetches.
+             * When an input is lost, the master does not preempt a task whose progress is higher.
              */
             public static final double FETCHING = 0.4;
         }
@@ -184,7 +184,10 @@ public final class WorkerProtocol {
          */
         record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed)
                 implements Assignment {
-            /** Grows with each step of an output and each attempt of a step, since the master never returns to an earlier step. */
+            /**
+             * Grows with each step of an output and each attempt of a step, since the master never returns to an
+             * earlier step.
+             */
             public long call() {
                 return ((long) action.ordinal() << Integer.SIZE) + attempt.attempt() + 1;
             }

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the split
- * size. Blocks and small files on the same host are packed together up to that size, so that ten thousand tiny files do
- * not make ten thousand tasks.
+ * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the
+ * split size. Blocks and small files on the same host are packed together up to that size, so that ten thousand tiny
+ * files do not make ten thousand tasks.
  */
 public final class InputSplitter {
     /** The approximate size of decompressed text in relation to its compressed size. */

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and which keys
- * each gets. Checks inputs and outputs, and writes nothing.
+ * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
+ * which keys each gets. Checks inputs and outputs, and writes nothing.
  */
 public final class JobPlanner {
     private final Function<String, Storage> storages;

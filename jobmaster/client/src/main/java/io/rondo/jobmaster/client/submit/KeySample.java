@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A uniform sample of bounded size (Vitter's Algorithm R), since the steps may make any number of keys of each record. */
+/**
+ * A uniform sample of bounded size (Vitter's Algorithm R), since the steps may make any number of keys of each record.
+ */
 final class KeySample {
     static final int MAX_KEYS = 200_000;
 

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Chooses the key ranges of a total order that no shuffle precedes. It runs the steps before it on records from evenly spaced
- * splits, as Hadoop's InputSampler does for TeraSort. That saves the job a planning task and a pass over its records.
+ * Chooses the key ranges of a total order that no shuffle precedes. It runs the steps before it on records from evenly
+ * spaced splits, as Hadoop's InputSampler does for TeraSort. That saves the job a planning task and a pass over its
+ * records.
  */
 final class KeySampler {
     private static final int MAX_SPLITS = 16;

@@ -13,7 +13,9 @@ import io.rondo.plan.task.TaskHost;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else. */
+/**
+ * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else.
+ */
 record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {

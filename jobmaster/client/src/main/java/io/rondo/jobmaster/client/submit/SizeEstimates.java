@@ -10,8 +10,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Estimates the sizes of a job's steps from those of its inputs. A shuffle gets partitions for all the input that leads to
- * it, since too many cost less than too few. The estimates of bytes only decide which side of a join is measured.
+ * Estimates the sizes of a job's steps from those of its inputs. A shuffle gets partitions for all the input that leads
+ * to it, since too many cost less than too few. The estimates of bytes only decide which side of a join is measured.
  */
 public final class SizeEstimates {
     /** Even small workers have five times this much for each task. */

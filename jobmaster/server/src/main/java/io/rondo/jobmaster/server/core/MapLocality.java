@@ -43,7 +43,9 @@ final class MapLocality {
         }
     }
 
-    /** @param hosts those near the splits of all map stages, in the order of the stages; the last ones may be missing */
+    /**
+     * @param hosts those near the splits of all map stages, in the order of the stages; the last ones may be missing
+     */
     static Map<Integer, MapLocality> byStage(List<StageSpec> stages, List<List<String>> hosts) {
         Map<Integer, MapLocality> all = new HashMap<>();
         int first = 0;

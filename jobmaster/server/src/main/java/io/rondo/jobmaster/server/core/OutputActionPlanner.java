@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides which step of a sink or of an output on a foreign store is next. A worker runs it. A sink's steps run the job's code,
- * which can be read from the store only while the job's transaction there is open.
+ * Decides which step of a sink or of an output on a foreign store is next. A worker runs it. A sink's steps run the
+ * job's code, which can be read from the store only while the job's transaction there is open.
  */
 final class OutputActionPlanner {
     private static final String PUBLICATION_BLOCKED = "Committed, but publication is blocked: ";

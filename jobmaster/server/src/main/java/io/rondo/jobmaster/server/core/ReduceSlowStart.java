@@ -1,7 +1,8 @@
 package io.rondo.jobmaster.server.core;
 
 /**
- * Decides how many reduces a worker may start before the tasks that they read, here called maps, are done, so that they can begin to fetch.
+ * Decides how many reduces a worker may start before the tasks that they read, here called maps, are done, so that they
+ * can begin to fetch.
  *
  * <p>A reduce that only fetches takes no slot from these maps. It does keep other jobs' tasks out of the
  * worker, so that it has a slot when the last map is done. If all workers are on one host, no data crosses the network

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
  * Says which stages of a job have tasks to run, which of these may start, and whose map outputs are needed. It follows
  * from the {@link Completion} of the stages alone, so it is computed anew only when one of those changes.
  *
- * <p>Each task runs once in any case, for its counters and files. It runs again only if its output is lost while a stage
- * that uses it has tasks to run. So a loss spreads up the graph as far as outputs are missing, and no further.
+ * <p>Each task runs once in any case, for its counters and files. It runs again only if its output is lost while a
+ * stage that uses it has tasks to run. So a loss spreads up the graph as far as outputs are missing, and no further.
  */
 final class StageSchedule {
     /** How far the tasks of a stage are. */

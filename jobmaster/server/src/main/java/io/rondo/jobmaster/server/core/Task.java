@@ -57,8 +57,8 @@ record Task(
     }
 
     /**
-     * Whether it has what the commit needs, even if its map output is lost. Snapshots of earlier versions lack the counters
-     * of such a task.
+     * Whether it has what the commit needs, even if its map output is lost. Snapshots of earlier versions lack the
+     * counters of such a task.
      */
     boolean finished() {
         return done() || !counters.isEmpty();

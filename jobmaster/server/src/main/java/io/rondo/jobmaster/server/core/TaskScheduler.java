@@ -18,11 +18,13 @@ import java.util.Set;
 
 /**
  * Chooses the next attempts for a worker. Jobs are considered in the order of their submission. Within a job, commit
- * work comes first, then the stages whose inputs are complete (see {@link StageSchedule}), and of maps those with local data.
+ * work comes first, then the stages whose inputs are complete (see {@link StageSchedule}), and of maps those with local
+ * data.
  *
  * <p>If maps are very short, workers get more maps than they have slots: see {@link MapPrefetch}.
  *
- * <p>Reduces may start earlier, in addition to the tasks that they read: see {@link ReduceSlowStart} and {@link WorkerLoad}. Only one job at a time starts reduces early, since they keep other jobs out.
+ * <p>Reduces may start earlier, in addition to the tasks that they read: see {@link ReduceSlowStart} and
+ * {@link WorkerLoad}. Only one job at a time starts reduces early, since they keep other jobs out.
  *
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
@@ -108,7 +110,9 @@ final class TaskScheduler {
         }
     }
 
-    /** No map is prefetched behind reduces that take all slots: they may wait for a task that the map would keep out. */
+    /**
+     * No map is prefetched behind reduces that take all slots: they may wait for a task that the map would keep out.
+     */
     private int room(Job job, Stage stage, Workers.Worker worker, WorkerLoad load) {
         boolean prefetch = stage.kind() == StageKind.MAP && load.takenByReducesFor(job, stage) < worker.slots();
         int advance = prefetch ? workers.prefetch(worker, job.tasks(stage).count(Condition.IDLE), now) : 0;
@@ -121,8 +125,8 @@ final class TaskScheduler {
     }
 
     /**
-     * Whether the task may run on this worker now: it is needed, its pause is over, and it has not failed there while others could
-     * try.
+     * Whether the task may run on this worker now: it is needed, its pause is over, and it has not failed there while
+     * others could try.
      */
     private boolean taskMayRun(Job job, int stage, int index, String worker) {
         Task task = job.tasks(stage).at(index);

@@ -57,7 +57,10 @@ final class WorkerExpiry {
         return records;
     }
 
-    /** The attempts and outputs of workers that are gone. An output is given up only when it is needed, perhaps much later. */
+    /**
+     * The attempts and outputs of workers that are gone. An output is given up only when it is needed, perhaps much
+     * later.
+     */
     private Stream<JobRecord> lost(long now) {
         Set<String> gone = state.atWorkers().workers().stream()
                 .filter(workers::gone)

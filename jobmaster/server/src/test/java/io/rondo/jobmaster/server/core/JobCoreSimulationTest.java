@@ -8,9 +8,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the jobmaster on random graphs of stages, with crashes and pauses, with workers that are slow, cut off, failing, drained or dying, with
- * lost, repeated and late messages, and with store calls that run twice. {@code -Drondo.seed=N} repeats one history;
- * {@code -Drondo.histories=N} sets the number of histories.
+ * Simulates the jobmaster on random graphs of stages, with crashes and pauses, with workers that are slow, cut off,
+ * failing, drained or dying, with lost, repeated and late messages, and with store calls that run twice.
+ * {@code -Drondo.seed=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
  */
 class JobCoreSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 250);
