@@ -38,7 +38,7 @@ final class ChosenAttempts {
                     "Spark ran a task again, as " + id.name()
                             + ", and it gave other records than before. Jobs must give the same"
                             + " output for the same input: look for random numbers,"
- + " the time, or the order of a HashMap.");
+                            + " the time, or the order of a HashMap.");
         }
     }
 

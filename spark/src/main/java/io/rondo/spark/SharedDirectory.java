@@ -28,7 +28,7 @@ record SharedDirectory(FileSystem system, Path path) implements TemporaryDirecto
                 throw RondoException.user(
                         "setting-missing",
                         "The workflow stores records between its jobs."
- + " Name a directory that all executors see in Spark's setting "
+                                + " Name a directory that all executors see in Spark's setting "
                                 + PARENT + ".");
             }
             Path path = system.makeQualified(new Path(parent, "rondo-client-" + UUID.randomUUID()));

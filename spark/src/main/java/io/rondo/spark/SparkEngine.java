@@ -28,7 +28,7 @@ public final class SparkEngine implements Engine {
     private static final int MAX_HISTORY = 1_000;
     private static final String SEVERAL_OUTPUTS =
             "On Spark each output appears whole, but several are not one decision:"
- + " if this process dies between their renames, only some are there.";
+                    + " if this process dies between their renames, only some are there.";
 
     private final Settings settings;
     private final SparkDriver driver = SparkDriver.start();
@@ -82,7 +82,7 @@ public final class SparkEngine implements Engine {
             throw RondoException.user(
                     "engine-unfit",
                     "The job forbids speculative attempts, which Spark cannot stop for one job."
- + " Set spark.speculation=false.");
+                            + " Set spark.speculation=false.");
         }
         submission.code().jars().forEach(driver::ship);
         return new PreparedJob(submission.outputs(), () -> start(planned, submission));
@@ -123,7 +123,7 @@ public final class SparkEngine implements Engine {
                     "engine-unfit",
                     "The job writes to " + output.place()
                             + ", and Spark has no journal for the commit of a sink."
- + " Write files, or run it without Spark.");
+                            + " Write files, or run it without Spark.");
         }
         driver.storages().output(output.uri());
     }

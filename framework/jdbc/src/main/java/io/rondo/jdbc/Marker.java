@@ -43,8 +43,8 @@ record Marker(Session session, String id, String job) {
      */
     void claim(long call) throws SQLException {
         session.execute(
-                "INSERT INTO rondo_commits SELECT ?, ?, ?, ? WHERE NOT EXISTS (SELECT"
-                        + " FROM rondo_commits WHERE id = ?) ON CONFLICT DO NOTHING",
+                "INSERT INTO rondo_commits SELECT ?, ?, ?, ?"
+                        + " WHERE NOT EXISTS (SELECT FROM rondo_commits WHERE id = ?) ON CONFLICT DO NOTHING",
                 id,
                 job,
                 OPEN,

@@ -13,9 +13,8 @@ import org.apache.hadoop.fs.FileSystem;
 /** The file systems of jobs on Spark: local files as everywhere in Rondo, and all others by Spark's Hadoop. */
 public final class SparkStorages {
     /** Why paths in the store are refused, and what to do. */
-    public static final String NO_STORE =
-            "Jobs on Spark neither read nor write Rondo's store."
- + " Copy the data with bin/fs -cp, or run the job with --cluster.";
+    public static final String NO_STORE = "Jobs on Spark neither read nor write Rondo's store."
+            + " Copy the data with bin/fs -cp, or run the job with --cluster.";
 
     private SparkStorages() {}
 
