@@ -36,7 +36,7 @@ public final class Networks implements AutoCloseable {
     }
 
     /** Calls over TCP; every listener checks its callers' secrets. */
-    static Networks tcp(String bindHost, Secrets secrets) {
+    public static Networks tcp(String bindHost, Secrets secrets) {
         return new Networks(
                 role -> new GrpcNetwork(role, secrets),
                 role -> new TcpBulkNetwork(role, secrets),
