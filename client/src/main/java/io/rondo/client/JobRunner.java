@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs the jobs of a client or of one workflow, each with the same options. */
 class JobRunner implements Jobs {
@@ -96,8 +97,12 @@ class JobRunner implements Jobs {
             return finish(connection.call(() -> {
                 List<Path> jars = new ArrayList<>(connection.jars().of(owner, options.classPath()));
                 jars.addAll(resources);
-                try (LoadedProgram loaded =
-                        new LoadedProgram(program, LoadedProgram.classLoader(resources, owner.getClassLoader()))) {
+                try (LoadedProgram loaded = new LoadedProgram(
+                        program,
+                        LoadedProgram.beside(
+                                owner,
+                                Stream.concat(resources.stream(), options.classPath().stream())
+                                        .toList()))) {
                     return connection.submit(
                             loaded,
                             LambdaProgram.arguments(owner, encoded, output),

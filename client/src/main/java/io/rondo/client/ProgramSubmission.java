@@ -36,8 +36,7 @@ record ProgramSubmission(
         return connection.call(() -> {
             List<Path> jars = connection.jars().of(program, options.classPath());
             try (LoadedProgram loaded = new LoadedProgram(
-                    LoadedProgram.instantiate(program, jars),
-                    LoadedProgram.classLoader(List.of(), program.getClassLoader()))) {
+                    LoadedProgram.instantiate(program, jars), LoadedProgram.beside(program, options.classPath()))) {
                 return connection.submit(loaded, arguments, jars, options, Map.of());
             }
         });

@@ -144,7 +144,8 @@ class DocumentsTest {
                     .map(MatchResult::group)
                     .collect(Collectors.joining("\n"));
             for (MatchResult name : names.matcher(codeOfDocument).results().toList()) {
-                if (!check.exists(name)) {
+                boolean declaredThere = codeOfDocument.contains("record " + name.group() + "(");
+                if (!declaredThere && !check.exists(name)) {
                     missing.add(document.getKey().getFileName() + ": " + name.group());
                 }
             }

@@ -118,7 +118,9 @@ class NewJobTest {
 
         succeed(project, "mvn -B -q dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=seen");
         String seen = Files.readString(project.resolve("seen"));
-        assertTrue(seen.matches("[^:]*/rondo-api-[^/:]*-authors\\.jar(:[^:]*/rondo-(formats|jdbc)-[^/:]*\\.jar){2}"), seen);
+        assertTrue(
+                seen.matches("[^:]*/rondo-api-[^/:]*-authors\\.jar(:[^:]*/rondo-(formats|jdbc)-[^/:]*\\.jar){2}"),
+                seen);
         try (JarFile jar = new JarFile(seen.split(":")[0])) {
             assertEquals(
                     0,

@@ -136,12 +136,14 @@ class SecureClusterTest {
         cluster.jobs("admin").await(job, status -> {});
     }
 
-    @Test void aCommitterRunsAsTheJobsUserAlsoInAProcessThatStartsAfterTheDecision() {
-JobStatus job = cluster.runJob("ann", cluster.prepare("ann", SinkJob.class));
-assertEquals(JobState.SUCCEEDED, job.state(), job::toString);
-assertTrue(job.note().matches(cluster.isolating ? ".*users:( 87000\\d){3}" : ".*users:( \\d+){3}"), job.note()); }
+    @Test
+    void aCommitterRunsAsTheJobsUserAlsoInAProcessThatStartsAfterTheDecision() {
+        JobStatus job = cluster.runJob("ann", cluster.prepare("ann", SinkJob.class));
+        assertEquals(JobState.SUCCEEDED, job.state(), job::toString);
+        assertTrue(job.note().matches(cluster.isolating ? ".*users:( 87000\\d){3}" : ".*users:( \\d+){3}"), job.note());
+    }
 
-@Test
+    @Test
     void whatAnnStoresIsClosedToEve() throws Exception {
         cluster.store("eve").mkdirs(StorePath.TEMPORARY_DIRECTORY);
         try (Rondo ann = Rondo.connect(

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 
 /** A user's program with its class loader. Close it when the job is over. */
 public record LoadedProgram(Program program, URLClassLoader loader) implements AutoCloseable {
@@ -38,6 +39,22 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
             urls.add(url(jar));
         }
         return new JobClassLoader(urls, parent);
+    }
+
+    /**
+     * The loader for a program that is loaded already: it keeps its classes, and gets from the jars what it lacks, such as a JDBC driver.
+     */
+    public static URLClassLoader beside(Class<?> program, List<Path> jars) {
+        ClassLoader own = program.getClassLoader();
+        List<String> known = own instanceof URLClassLoader urls
+                ? Stream.of(urls.getURLs()).map(URL::toString).toList()
+                : List.of();
+        return new URLClassLoader(
+                jars.stream()
+                        .map(LoadedProgram::url)
+                        .filter(url -> !known.contains(url.toString()))
+                        .toArray(URL[]::new),
+                own);
     }
 
     /** The class named by the jar's manifest as {@code Main-Class}, or null. */
