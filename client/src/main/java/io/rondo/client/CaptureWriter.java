@@ -27,6 +27,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  */
 final class CaptureWriter {
     private static final int MAX_DEPTH = 200;
+    private static final Pattern LATE_FLAGS = Pattern.compile("[^\\\\]\\(\\?[idmsuxU-]+\\)");
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final DataOutputStream out = new DataOutputStream(bytes);
@@ -103,12 +105,20 @@ final class CaptureWriter {
             begin(CaptureKind.PATH);
             write(path.toString());
         } else if (value instanceof Pattern pattern) {
-            begin(CaptureKind.PATTERN);
-            write(pattern.pattern());
-            out.writeInt(pattern.flags());
+            writePattern(pattern);
         } else {
             writeWithCodec(value);
         }
+    }
+
+    /** {@link Pattern#flags} gives the flags at the pattern's end, which a copy would have from its start. */
+    private void writePattern(Pattern pattern) throws IOException {
+        if (LATE_FLAGS.matcher(pattern.pattern()).find()) {
+            throw refusal(pattern, "Its flags change after its start, which only a group like (?i:…) may do.", null);
+        }
+        begin(CaptureKind.PATTERN);
+        write(pattern.pattern());
+        out.writeInt(pattern.flags());
     }
 
     private void writeLambda(Object value) throws IOException, ReflectiveOperationException {
@@ -151,6 +161,8 @@ final class CaptureWriter {
         begin(CaptureKind.COLLECTION);
         if (collection instanceof SortedSet<?> sorted) {
             writeContainer(collection, TreeSet.class, sorted.comparator());
+        } else if (collection instanceof Set<?> set && hiddenOrder(set) != null) {
+            writeContainer(set, TreeSet.class, hiddenOrder(set));
         } else if (collection instanceof PriorityQueue<?> queue) {
             writeContainer(collection, PriorityQueue.class, queue.comparator());
         } else {
@@ -163,12 +175,20 @@ final class CaptureWriter {
         begin(CaptureKind.MAP);
         if (map instanceof SortedMap<?, ?> sorted) {
             writeContainer(map, TreeMap.class, sorted.comparator());
+        } else if (hiddenOrder(map.keySet()) != null) {
+            writeContainer(map, TreeMap.class, hiddenOrder(map.keySet()));
         } else {
             writeContainer(map, LinkedHashMap.class, null);
         }
         writeAll(map.entrySet().stream()
                 .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()))
                 .toArray());
+    }
+
+    /** The comparator behind an unmodifiable or synchronized view, which says what keys are equal; null if there is none. */
+    private static Comparator<?> hiddenOrder(Set<?> keys) {
+        Spliterator<?> all = keys.spliterator();
+        return all.hasCharacteristics(Spliterator.SORTED) ? all.getComparator() : null;
     }
 
     /**

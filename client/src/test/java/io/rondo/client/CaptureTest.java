@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -115,5 +116,26 @@ class CaptureTest {
         assertRefused("contains itself", () -> ring);
         EnumSet<TimeUnit> units = EnumSet.of(TimeUnit.DAYS);
         assertRefused("Declare collections as List, Set or Map", () -> units);
+    }
+
+    @Test
+    void viewsOfSortedCollectionsFindTheSameKeys() throws IOException {
+        Map<String, Integer> sorted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        sorted.put("a", 1);
+        Map<String, Integer> map = Collections.unmodifiableMap(sorted);
+        Set<String> set = map.keySet();
+        assertEquals(List.of(true, true), copied(() -> List.of(map.containsKey("A"), set.contains("A"))));
+    }
+
+    @Test
+    void aPatternWhoseCopyWouldMatchMoreIsRefused() throws IOException {
+        Pattern late = Pattern.compile("a(?i)b");
+        assertTrue(Pattern.compile(late.pattern(), late.flags()).matcher("AB").matches());
+        assertRefused("flags change", () -> late);
+        Pattern grouped = Pattern.compile("(?s)a(?i:b)");
+        assertEquals(
+                List.of(true, false),
+                copied(() -> List.of(
+                        grouped.matcher("aB").matches(), grouped.matcher("AB").matches())));
     }
 }
