@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -159,5 +160,34 @@ class SealedDirectoriesTest {
                 assertThrows(RondoException.class, out::close).code());
         store.directoryAdmin().setQuota("/bounded", -1, -1);
         store.create("/bounded/d", false).close();
+    }
+
+    @Test
+    void theDirectoriesWithinAnOutputCountBeforeItIsUnsealed() {
+        List<SealedFile> files = Stream.of("a/b/c/f", "a/b/g", "a/bc/f", "a-b/f", "f")
+                .map(name -> new SealedFile(name, 0, 0, List.of()))
+                .toList();
+        OutputTransactions transactions = store.transactions();
+        store.mkdirs("/nested");
+        transactions.reserve("nested", store.user(), List.of(new Reservation("/nested/out", false)));
+        List<SealedFile> deep = List.of(new SealedFile("d/".repeat(900) + "f", 0, 0, List.of()));
+        assertEquals(
+                "bad-path",
+                assertThrows(RondoException.class, () -> transactions.prepare("nested", "/nested/out", deep))
+                        .code());
+        store.directoryAdmin().setQuota("/nested", 11, -1);
+        assertEquals(
+                "name-quota-exceeded",
+                assertThrows(RondoException.class, () -> transactions.prepare("nested", "/nested/out", files))
+                        .code());
+        store.directoryAdmin().setQuota("/nested", 12, -1);
+        transactions.prepare("nested", "/nested/out", files);
+        transactions.publish("nested", "rondo", new Guard(List.of()));
+        transactions.finish("nested");
+
+        assertEquals(7, store.directoryAdmin().summary("/nested").directories());
+        assertEquals(4, store.directoryAdmin().summary("/nested/out/a").directories());
+        store.delete("/nested/out/f", false);
+        assertEquals(7, store.directoryAdmin().summary("/nested").directories());
     }
 }

@@ -20,6 +20,9 @@ import java.util.zip.CRC32C;
 
 /** Implements {@link OutputTransactions} with calls to the namespace leader. */
 final class RemoteTransactions implements OutputTransactions {
+    /** The leader does not see the paths within an output, so it cannot limit their depth. Programs use half of this at most. */
+    private static final int MAX_DEPTH = 66;
+
     private final NamespaceClient namespace;
     private final ChunkClient chunks;
     private final long chunkSize;
@@ -81,7 +84,8 @@ final class RemoteTransactions implements OutputTransactions {
             bytes += file.length();
             check(transaction, file);
         }
-        new SealedTree(sorted).requireNoFileAsDirectory();
+        SealedTree tree = new SealedTree(sorted);
+        tree.requireNoFileAsDirectory();
         byte[] manifest = Manifest.WIRE.encode(new Manifest(sorted));
         List<ChunkRef> written = new ArrayList<>();
         for (long at = 0; at < manifest.length || at == 0; at += chunkSize) {
@@ -89,12 +93,14 @@ final class RemoteTransactions implements OutputTransactions {
             written.add(
                     chunks.write(writerId(transaction), ChunkId.MANIFEST_INDEX + written.size(), part, part.length));
         }
-        namespace.call(new NamespaceRequest.Prepare(transaction, path, written, sorted.size(), bytes));
+        namespace.call(new NamespaceRequest.Prepare(
+                transaction, path, written, sorted.size(), bytes, Math.toIntExact(tree.directoriesAt("") - 1)));
     }
 
     /** The job's code has written the description, and storage nodes will act on it. */
     private static void check(String transaction, SealedFile file) {
-        if (!StorePath.of("/" + file.name()).names().equals(List.of(file.name().split("/", -1)))) {
+        List<String> names = StorePath.of("/" + file.name()).names();
+        if (names.size() > MAX_DEPTH || !names.equals(List.of(file.name().split("/", -1)))) {
             throw RondoException.user(ErrorCode.BAD_PATH, "A job's file cannot have the name " + file.name() + ".");
         }
         long length = 0;

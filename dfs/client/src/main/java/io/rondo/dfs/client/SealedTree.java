@@ -3,6 +3,7 @@ package io.rondo.dfs.client;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.SealedFile;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -57,9 +58,14 @@ final class SealedTree {
 
     /** The number of directories at and below a path. */
     long directoriesAt(String path) {
-        return isDirectory(path)
-                ? 1 + children(path).stream().mapToLong(this::directoriesAt).sum()
-                : 0;
+        long count = isDirectory(path) ? 1 : 0;
+        String before = path + '/';
+        for (String file : below(path).keySet()) { // the paths below a directory follow each other
+            int shared = Arrays.mismatch(before.toCharArray(), file.toCharArray());
+            count += file.chars().skip(shared).filter(c -> c == '/').count();
+            before = file;
+        }
+        return count;
     }
 
     void requireNoFileAsDirectory() {

@@ -123,9 +123,14 @@ public sealed interface NamespaceRequest
     /** An output directory and whether it may be overwritten. */
     record Target(String path, boolean overwrite) {}
 
-    /** The store's vote for an output: its manifest and all chunks are durable. */
-    record Prepare(String transaction, String path, List<ChunkRef> manifest, int files, long bytes)
-            implements NamespaceRequest {}
+    /** The store's vote for an output: its manifest and all chunks are durable. {@code directories} counts those within it. */
+    record Prepare(String transaction, String path, List<ChunkRef> manifest, int files, long bytes, int directories)
+            implements NamespaceRequest {
+        /** For an output that has only files. */
+        public Prepare(String transaction, String path, List<ChunkRef> manifest, int files, long bytes) {
+            this(transaction, path, manifest, files, bytes, 0);
+        }
+    }
 
     /** @param owner as in {@link Reserve}; that user must still have the right to make the outputs */
     record Publish(String transaction, Guard guard, String owner) implements NamespaceRequest {

@@ -83,7 +83,7 @@ public sealed interface NamespaceRecord
 
     record Reserved(String transaction, List<Target> outputs, String owner) implements NamespaceRecord {}
 
-    record Prepared(String transaction, String path, List<ChunkRef> manifest, int files, long bytes)
+    record Prepared(String transaction, String path, List<ChunkRef> manifest, int files, long bytes, int directories)
             implements NamespaceRecord {}
 
     /** @param atOnce as in {@link Removed}, if a directory has to be removed for an output */

@@ -33,11 +33,13 @@ final class OutputRules {
     }
 
     /** Throws unless all outputs of a job could be published now. */
-    void require(List<Target> outputs) {
+    void require(List<Target> outputs, String owner) {
         requireSeparate(outputs);
         for (Target output : outputs) {
             StorePath path = place(output);
-            if (path.overlaps(NamespaceTree.ENGINE) && !EngineDirectoryRules.isTemporaryOutput(path)) {
+            if (EngineDirectoryRules.isTemporaryOutput(path)) {
+                requireOwn(path.parent(), owner);
+            } else if (path.overlaps(NamespaceTree.ENGINE)) {
                 throw RondoException.user(
                         "output-unusable",
                         "The output rondo:" + path + " would replace "
@@ -49,6 +51,18 @@ final class OutputRules {
             } catch (RondoException e) {
                 throw e.kind() == ErrorKind.USER && !e.code().startsWith("output-") ? unusable(output, e) : e;
             }
+        }
+    }
+
+    /** Only its directory keeps a temporary output private. A job may outlast that, and publishing would make one that all can read. */
+    private void requireOwn(StorePath directory, String owner) {
+        if (tree.inode(directory)
+                .filter(found -> found.attributes().owner().equals(owner))
+                .isEmpty()) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The user " + owner + " has no temporary directory rondo:" + directory
+                            + ". Its workflow or client may have ended.");
         }
     }
 

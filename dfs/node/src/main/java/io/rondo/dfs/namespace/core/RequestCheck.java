@@ -93,6 +93,7 @@ final class RequestCheck {
             require(reserve.outputs().size() <= NamespaceRequest.Reserve.MAX_OUTPUTS, whole, "outputs");
         } else if (whole instanceof NamespaceRequest.Prepare prepare) {
             require(prepare.files() >= 0, whole, "files");
+            require(prepare.directories() >= 0, whole, "directories");
             require(prepare.bytes() >= 0 && prepare.bytes() <= MAX_BYTES, whole, "bytes");
         } else if (whole instanceof Guard guard) {
             require(guard.conditions().size() <= MAX_CONDITIONS, whole, "conditions");

@@ -6,6 +6,8 @@ import java.util.List;
 /**
  * A job's output: one inode for any number of files. These are listed in a manifest, which is stored in the chunks
  * {@code manifest}.
+ *
+ * @param directories those that the paths of its files go through
  */
 record SealedDirectory(
         long number,
@@ -17,7 +19,8 @@ record SealedDirectory(
         String transaction,
         List<ChunkRef> manifest,
         int files,
-        long bytes)
+        long bytes,
+        int directories)
         implements Inode {
     SealedDirectory {
         manifest = List.copyOf(manifest);
@@ -25,18 +28,38 @@ record SealedDirectory(
 
     @Override
     public SubtreeTotals totals() {
-        return new SubtreeTotals(files, 1, bytes, bytes * attributes.replication());
+        return new SubtreeTotals(files, 1L + directories, bytes, bytes * attributes.replication());
     }
 
     @Override
     public SealedDirectory movedTo(String newName, LocationHistory newHistory) {
         return new SealedDirectory(
-                number, newName, attributes, modified, accessed, newHistory, transaction, manifest, files, bytes);
+                number,
+                newName,
+                attributes,
+                modified,
+                accessed,
+                newHistory,
+                transaction,
+                manifest,
+                files,
+                bytes,
+                directories);
     }
 
     @Override
     public SealedDirectory withAttributes(InodeAttributes newAttributes, long newModified, long newAccessed) {
         return new SealedDirectory(
-                number, name, newAttributes, newModified, newAccessed, history, transaction, manifest, files, bytes);
+                number,
+                name,
+                newAttributes,
+                newModified,
+                newAccessed,
+                history,
+                transaction,
+                manifest,
+                files,
+                bytes,
+                directories);
     }
 }

@@ -25,7 +25,7 @@ final class SealedRules {
     /** Limit for the manifest, which is read into memory as a whole. A file takes about a hundred bytes in it. */
     private static final long MAX_BYTES = 128L << 20;
 
-    /** What a file takes while a directory is being opened, and what any inode takes, in bytes. */
+    /** What a file takes while a directory is being opened, and what any inode takes, in bytes. A subdirectory counts as two files. */
     private static final long MEMORY_TO_OPEN = 400;
 
     private static final long MEMORY_OF_INODE = 250;
@@ -46,19 +46,21 @@ final class SealedRules {
     CommandResult<NamespaceRecord, NamespaceEffect> open(SealedDirectory directory, long now) {
         String path = state.tree.path(directory.number());
         long bytes = directory.manifest().stream().mapToLong(ChunkRef::length).sum();
-        if (directory.files() > MAX_FILES || bytes > MAX_BYTES) {
+        long names = (long) directory.files() + directory.directories();
+        if (names > MAX_FILES || bytes > MAX_BYTES) {
             throw RondoException.user(
                     "sealed-directory",
-                    path + " is a job's output of " + directory.files() + " files, and their list has "
+                    path + " is a job's output of " + names + " files and directories, and their list has "
                             + bytes + " bytes: too many to change single files in it."
                             + " Copy what you need, or remove or rename the directory.");
         }
-        long needed = MEMORY_TO_OPEN * directory.files() + MEMORY_OF_INODE * state.tree.size();
+        long needed = MEMORY_TO_OPEN * (directory.files() + 2L * directory.directories())
+                + MEMORY_OF_INODE * state.tree.size();
         if (needed > heapBytes / 4 * 3) { // otherwise the leader would run out of memory, and so would the next one
             throw RondoException.user(
                     "sealed-directory",
-                    path + " is a job's output of " + directory.files()
-                            + " files. To change single files in it, the namespace leader would need a heap of "
+                    path + " is a job's output of " + names
+                            + " files and directories. To change single files in it, the namespace leader would need a heap of "
                             + (needed / 3 * 4 >> 20) + " MiB, and has " + (heapBytes >> 20)
                             + " MiB. Start all storage nodes with a larger RONDO_HEAP_MB, or copy what you need.");
         }

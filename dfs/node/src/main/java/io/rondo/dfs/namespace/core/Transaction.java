@@ -56,7 +56,7 @@ record Transaction(
     }
 
     /** The vote of an output. */
-    record PreparedOutput(String path, List<ChunkRef> manifest, int files, long bytes) {
+    record PreparedOutput(String path, List<ChunkRef> manifest, int files, long bytes, int directories) {
         StorePath place() {
             return StorePath.known(path);
         }

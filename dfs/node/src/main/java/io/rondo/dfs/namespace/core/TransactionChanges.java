@@ -40,7 +40,12 @@ final class TransactionChanges {
 
     void prepare(Prepared prepared) {
         state.transactions.put(transaction(prepared.transaction())
-                .with(new PreparedOutput(prepared.path(), prepared.manifest(), prepared.files(), prepared.bytes())));
+                .with(new PreparedOutput(
+                        prepared.path(),
+                        prepared.manifest(),
+                        prepared.files(),
+                        prepared.bytes(),
+                        prepared.directories())));
     }
 
     void publish(Published published) {
@@ -75,7 +80,8 @@ final class TransactionChanges {
                 transaction.id(),
                 vote.manifest(),
                 vote.files(),
-                vote.bytes());
+                vote.bytes(),
+                vote.directories());
         tree.attach(sealed, parent.number(), time);
     }
 

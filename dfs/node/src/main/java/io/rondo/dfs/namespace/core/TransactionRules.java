@@ -47,7 +47,7 @@ final class TransactionRules {
         List<Target> outputs = reserve.outputs().stream()
                 .map(output -> new Target(outputs().place(output).toString(), output.overwrite()))
                 .toList();
-        outputs().require(outputs);
+        outputs().require(outputs, reserve.owner());
         outputs().requireNotReserved(outputs);
         return done(new Reserved(reserve.transaction(), outputs, reserve.owner()));
     }
@@ -95,16 +95,21 @@ final class TransactionRules {
         if (!transaction.places().contains(path)) {
             throw RondoException.user("not-reserved", path + " is not an output of " + transaction.id() + ".");
         }
-        outputs().require(transaction.outputs());
+        outputs().require(transaction.outputs(), transaction.owner());
         requireQuota(prepare, path);
         return done(new Prepared(
-                prepare.transaction(), path.toString(), prepare.manifest(), prepare.files(), prepare.bytes()));
+                prepare.transaction(),
+                path.toString(),
+                prepare.manifest(),
+                prepare.files(),
+                prepare.bytes(),
+                prepare.directories()));
     }
 
     /** Quotas are checked here and not at the publication, so that a prepared output can be published. */
     private void requireQuota(NamespaceRequest.Prepare prepare, StorePath path) {
         List<DirectoryInode> above = Quotas.existingAncestors(state.tree, path);
-        long directories = path.names().size() + 1L - above.size();
+        long directories = path.names().size() + 1L - above.size() + prepare.directories();
         SubtreeTotals output = new SubtreeTotals(
                 prepare.files(), directories, prepare.bytes(), prepare.bytes() * state.nodes.replication());
         Inode old = state.tree.inode(path).orElse(null);
@@ -120,7 +125,7 @@ final class TransactionRules {
         if (!transaction.ready()) {
             throw RondoException.user("not-prepared", "Not all outputs of " + transaction.id() + " are prepared.");
         }
-        outputs().require(transaction.outputs()); // after the decision it is too late to refuse
+        outputs().require(transaction.outputs(), transaction.owner()); // after the decision it is too late to refuse
         return CommandResult.guarded(
                 List.of(new Published(publish.transaction(), now, state.tree.nextNumber(), RemovedTrees.BATCH_SIZE)),
                 List.of(),

@@ -230,4 +230,24 @@ class OutputRulesTest {
         String path = trash.entries().get(0).status().path();
         assertEquals(new NamespaceReply.Done(true), ask(new NamespaceRequest.Delete("x", path, true)));
     }
+
+    @Test
+    void anOutputWithFewFilesInVeryManyDirectoriesStaysSealed() {
+        ask(reserve("j", false, "/out"));
+        ask(new NamespaceRequest.Prepare("j", "/out", List.of(), 100_000, 5, 3_200_000));
+        ask(publish("j"));
+        assertEquals("sealed-directory", refused(new NamespaceRequest.Delete("d", "/out/part", false)));
+    }
+
+    @Test
+    void aTemporaryOutputIsPublishedOnlyInADirectoryOfItsOwner() {
+        String directory = StorePath.TEMPORARY_DIRECTORY + "/workflow";
+        makeDirectories(directory);
+        ask(new NamespaceRequest.Reserve("j", List.of(new Target(directory + "/out", false)), "me"));
+        prepare("j", directory + "/out");
+        ask(new NamespaceRequest.Delete("d", directory, true));
+        assertEquals("output-unusable", refused(publish("j")));
+        ask(new NamespaceRequest.MakeDirectories("taken", directory, "eve"));
+        assertEquals("output-unusable", refused(publish("j")));
+    }
 }

@@ -372,7 +372,7 @@ class PermissionsTest {
     void aJobsOutputBelongsToItsSubmitter() {
         core.apply(
                 new NamespaceRecord.Reserved("j", List.of(new NamespaceRequest.Target("/home/ann/out", false)), "ann"));
-        core.apply(new NamespaceRecord.Prepared("j", "/home/ann/out", List.of(), 0, 0));
+        core.apply(new NamespaceRecord.Prepared("j", "/home/ann/out", List.of(), 0, 0, 0));
         core.apply(new NamespaceRecord.Published("j", 5, 0, 0));
         assertEquals("ann", status("/home/ann/out").owner());
         refused(BOB, delete("/home/ann/out"));
@@ -394,7 +394,7 @@ class PermissionsTest {
     void theManifestOfAnOutputIsOnlyForThoseWhoMayListIt() {
         core.apply(
                 new NamespaceRecord.Reserved("j", List.of(new NamespaceRequest.Target("/home/ann/out", false)), "ann"));
-        core.apply(new NamespaceRecord.Prepared("j", "/home/ann/out", List.of(), 0, 0));
+        core.apply(new NamespaceRecord.Prepared("j", "/home/ann/out", List.of(), 0, 0, 0));
         core.apply(new NamespaceRecord.Published("j", 5, 0, 0));
         as(ANN, mode("/home/ann/out", 0711));
         as(ANN, new NamespaceRequest.TakeSnapshot(next(), "/home/ann", "s"));

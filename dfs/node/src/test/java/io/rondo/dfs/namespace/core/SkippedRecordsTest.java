@@ -99,8 +99,8 @@ class SkippedRecordsTest {
     void chunksOfASkippedPublicationStayUntilTheRecordIsRemoved() {
         List<Target> outputs = List.of(new Target("/out", false), new Target("/out/rejects", false));
         recover(new Reserved("j", outputs, "me"));
-        recover(new Prepared("j", "/out", List.of(chunk("tj")), 1, 5));
-        recover(new Prepared("j", "/out/rejects", List.of(chunk("tj")), 1, 5));
+        recover(new Prepared("j", "/out", List.of(chunk("tj")), 1, 5, 0));
+        recover(new Prepared("j", "/out/rejects", List.of(chunk("tj")), 1, 5, 0));
         recover(new Published("j", 9, 0, 0));
         recover(new Finished("j"));
         recover(made("/after", 0));
