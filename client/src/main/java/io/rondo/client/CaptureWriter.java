@@ -185,7 +185,10 @@ final class CaptureWriter {
                 .toArray());
     }
 
-    /** The comparator behind an unmodifiable or synchronized view, which says what keys are equal; null if there is none. */
+    /**
+     * The comparator behind an unmodifiable or synchronized view, which says what keys are equal; null if there is
+     * none.
+     */
     private static Comparator<?> hiddenOrder(Set<?> keys) {
         Spliterator<?> all = keys.spliterator();
         return all.hasCharacteristics(Spliterator.SORTED) ? all.getComparator() : null;

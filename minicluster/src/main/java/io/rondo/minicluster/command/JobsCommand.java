@@ -35,7 +35,8 @@ final class JobsCommand extends ClusterCommand {
                 "jobs",
                 ACTIONS,
                 "Lists, shows and kills jobs. wait blocks until a job is over and has the exit codes of bin/submit."
-                        + " remove deletes a job that the master could not read."
+                        + " remove deletes a job that the master could not read,"
+                        + " or gives up the sinks that keep a job from ending."
                         + " workers lists the workers. drain lets a worker"
                         + " finish its tasks and hand over its map outputs,"
                         + " so that it can be stopped; undrain gives it work again.");

@@ -20,7 +20,10 @@ import java.util.zip.CRC32C;
 
 /** Implements {@link OutputTransactions} with calls to the namespace leader. */
 final class RemoteTransactions implements OutputTransactions {
-    /** The leader does not see the paths within an output, so it cannot limit their depth. Programs use half of this at most. */
+    /**
+     * The leader does not see the paths within an output, so it cannot limit their depth. Programs use half of this at
+     * most.
+     */
     private static final int MAX_DEPTH = 66;
 
     private final NamespaceClient namespace;

@@ -123,7 +123,10 @@ public sealed interface NamespaceRequest
     /** An output directory and whether it may be overwritten. */
     record Target(String path, boolean overwrite) {}
 
-    /** The store's vote for an output: its manifest and all chunks are durable. {@code directories} counts those within it. */
+    /**
+     * The store's vote for an output: its manifest and all chunks are durable. {@code directories} counts those within
+     * it.
+     */
     record Prepare(String transaction, String path, List<ChunkRef> manifest, int files, long bytes, int directories)
             implements NamespaceRequest {
         /** For an output that has only files. */

@@ -78,7 +78,8 @@ public final class JobClient {
     }
 
     /**
-     * Starts to remove what is left of a job that was set aside. Throws USER {@code not-set-aside} if there is no such
+     * Starts to remove what is left of a job that was set aside, or gives up the sinks that keep one from ending.
+     * Throws USER {@code not-set-aside} if there is no such
      * job, also if it was already removed.
      */
     public void remove(String job) {

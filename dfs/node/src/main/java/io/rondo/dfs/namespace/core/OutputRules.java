@@ -54,7 +54,10 @@ final class OutputRules {
         }
     }
 
-    /** Only its directory keeps a temporary output private. A job may outlast that, and publishing would make one that all can read. */
+    /**
+     * Only its directory keeps a temporary output private. A job may outlast that, and publishing would make one that
+     * all can read.
+     */
     private void requireOwn(StorePath directory, String owner) {
         if (tree.inode(directory)
                 .filter(found -> found.attributes().owner().equals(owner))

@@ -25,7 +25,10 @@ final class SealedRules {
     /** Limit for the manifest, which is read into memory as a whole. A file takes about a hundred bytes in it. */
     private static final long MAX_BYTES = 128L << 20;
 
-    /** What a file takes while a directory is being opened, and what any inode takes, in bytes. A subdirectory counts as two files. */
+    /**
+     * What a file takes while a directory is being opened, and what any inode takes, in bytes. A subdirectory counts as
+     * two files.
+     */
     private static final long MEMORY_TO_OPEN = 400;
 
     private static final long MEMORY_OF_INODE = 250;
@@ -60,7 +63,8 @@ final class SealedRules {
             throw RondoException.user(
                     "sealed-directory",
                     path + " is a job's output of " + names
-                            + " files and directories. To change single files in it, the namespace leader would need a heap of "
+                            + " files and directories. To change single files in it,"
+                            + " the namespace leader would need a heap of "
                             + (needed / 3 * 4 >> 20) + " MiB, and has " + (heapBytes >> 20)
                             + " MiB. Start all storage nodes with a larger RONDO_HEAP_MB, or copy what you need.");
         }

@@ -108,7 +108,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                 .on(JobCommand.Submit.class, (submit, now) -> submit(submit.submission(), submit.above(), now))
                 .on(JobCommand.Kill.class, this::kill)
                 .on(JobCommand.Drain.class, this::drain)
-                .on(JobCommand.Remove.class, (remove, now) -> remove(remove.job()))
+                .on(JobCommand.Remove.class, (remove, now) -> remove(remove.job(), now))
                 .on(JobCommand.ListWorkers.class, (list, now) -> CommandResult.reply(queries.workers(now)))
                 .on(JobCommand.Watch.class, (ask, now) -> CommandResult.reply(queries.status(queries.job(ask.job()))))
                 .on(
@@ -244,13 +244,19 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
 
     /**
      * Has the job's data in the store removed. The job is forgotten when that is done; until then, this can be
-     * repeated.
+     * repeated. A job that was not set aside can only lose the sinks that keep it from ending.
      */
-    private CommandResult<JobRecord, JobEffect> remove(String job) {
+    private CommandResult<JobRecord, JobEffect> remove(String job, long now) {
+        Job known = state.job(job);
+        if (known != null && SinkRemoval.isPossible(known, now)) {
+            return changed(SinkRemoval.records(known, now));
+        }
         if (!state.isSetAside(job)) {
             throw RondoException.user(
                     ErrorCode.NOT_SET_ASIDE,
-                    "There is no job " + job + " that was set aside. bin/jobs list shows those that are.");
+                    "There is no job " + job
+                            + " that was set aside, or whose sinks have kept it from ending for a minute."
+                            + " See bin/jobs list.");
         }
         return Results.only(new JobEffect.RemoveSetAside(job));
     }
