@@ -91,13 +91,17 @@ final class ChunkAccess implements BulkHandler {
         return keys.allows(token, caller.principal(), writerId, write);
     }
 
-    /** Workers read the manifests of tasks. Administrators read exports and check chunks that no file names. */
+    /**
+     * Workers read the manifests of tasks, and a sink's committer those of its own job. Administrators read exports and
+     * check chunks that no file names.
+     */
     private boolean needsNoToken(Caller caller, String writerId, boolean write) {
         return switch (caller.role()) {
             case STORAGE, MASTER -> true;
             case WORKER -> !write && writerId.startsWith("t");
             case CLIENT -> !write && control.isAdministrator(caller).join();
-            case TASK, WEB -> false;
+            case TASK -> !write && writerId.equals("t" + caller.job());
+            case WEB -> false;
         };
     }
 }
