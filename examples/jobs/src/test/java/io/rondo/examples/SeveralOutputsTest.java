@@ -20,7 +20,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
-import io.rondo.testing.driver.MapReduceDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job with two outputs in the store and two on the local file system publishes all of them or none. */
 @MiniClusterTest
@@ -135,7 +136,7 @@ class SeveralOutputsTest {
         assertNoOutputs(cluster, "failed");
     }
 
-    /** Its mapper uses a named output before a shuffle, which is not allowed. */
+    /** Its mapper uses a named output before a shuffle. */
     static final class FromTheMapper implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -197,34 +198,23 @@ class SeveralOutputsTest {
         }
     }
 
-    @Test
-    void namedOutputsAreRefusedInAMapperBeforeAShuffle(MiniCluster cluster) {
-        JobStatus end = runWithAside(cluster, FromTheMapper.class, "mapper");
-        assertEquals("USER", end.failure().kind());
-        assertTrue(end.failure().message().contains("from the reducer"), end.failure()::toString);
+    @ParameterizedTest
+    @ValueSource(classes = {FromTheMapper.class, SortedFromTheMapper.class})
+    void aMapperBeforeAShuffleWritesEachRecordOnceToANamedOutput(Class<? extends Program> program, MiniCluster cluster)
+            throws Exception {
+        Path aside = directory.resolve(program.getSimpleName());
+        TestJob job = TestJob.of(program, input, aside + "-main", aside).reducers(2);
+        List<String> expected =
+                Files.readAllLines(input).stream().map(line -> line + "\t1").toList();
+        assertEquals(expected, LocalJobRunner.run(job).text("aside").lines().toList());
+        cluster.run(job);
+        assertEquals(expected, Files.readAllLines(aside.resolve("part-m-00000")));
     }
 
     @Test
     void aRecordThatCannotBeWrittenFailsTheJobEvenIfUserCodeCaughtTheException(MiniCluster cluster) {
         JobStatus end = runWithAside(cluster, Careless.class, "careless");
         assertTrue(end.failure().message().contains("no text"), end.failure()::toString);
-    }
-
-    @Test
-    void namedOutputsAreRefusedWithoutAClusterToo(MiniCluster cluster) {
-        String[] args = {input.toString(), directory + "/main", directory + "/aside"};
-        IllegalStateException local =
-                assertThrows(IllegalStateException.class, () -> LocalJobRunner.run(new FromTheMapper(), 1, args));
-        MapReduceDriver<Long, String, String, Long, String, Long> driver =
-                MapReduceDriver.of(FromTheMapper.Aside.class, Long::sum).input(0L, "line");
-        IllegalStateException driven = assertThrows(IllegalStateException.class, driver::verify);
-        RondoException sampled = assertThrows(
-                RondoException.class,
-                () -> cluster.run(
-                        SortedFromTheMapper.class, 2, input.toString(), "rondo:/sorted/main", "rondo:/sorted/aside"));
-        assertTrue(local.getMessage().contains("from the reducer"), local.getMessage());
-        assertEquals(local.getMessage(), driven.getMessage());
-        assertTrue(sampled.getMessage().contains(local.getMessage()), sampled.getMessage());
     }
 
     /** Sorts its records, so its mapper also runs on the client to take a sample. */

@@ -165,6 +165,6 @@ final class JobsCommand extends ClusterCommand {
                 throw e;
             }
         }
-        System.out.println(job + " is removed.");
+        System.out.println("What was left of " + job + " is removed or given up.");
     }
 }

@@ -114,7 +114,7 @@ final class JobLifecycle {
             return changed(new StoreStepDone(job.id(), OutputStep.PUBLISHED, now));
         }
         if (job.allAt(OutputStep.CLEANED)) {
-            return move(job, JobState.SUCCEEDED, now);
+            return move(job, SinkRemoval.leftUnpublished(job) ? JobState.FAILED : JobState.SUCCEEDED, now);
         }
         return job.allAt(OutputStep.PUBLISHED) ? finishInStore(job) : unchanged();
     }

@@ -16,7 +16,7 @@ final class JobTransitions {
             JobState.RESERVING, EnumSet.of(JobState.RUNNING, JobState.ABORTING),
             JobState.RUNNING, EnumSet.of(JobState.PREPARING, JobState.ABORTING),
             JobState.PREPARING, EnumSet.of(JobState.COMMITTING, JobState.ABORTING),
-            JobState.COMMITTING, EnumSet.of(JobState.SUCCEEDED, JobState.ABORTING),
+            JobState.COMMITTING, EnumSet.of(JobState.SUCCEEDED, JobState.ABORTING, JobState.FAILED),
             JobState.ABORTING, EnumSet.of(JobState.FAILED, JobState.KILLED, JobState.COMMITTING),
             JobState.SUCCEEDED, EnumSet.noneOf(JobState.class),
             JobState.FAILED, EnumSet.noneOf(JobState.class),

@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
@@ -17,7 +19,18 @@ final class SinkRemoval {
     /** A job that has waited less may be committing as usual. */
     static final long MIN_WAIT_MILLIS = 60_000;
 
+    private static final String UNPUBLISHED = "sink-given-up";
+
     private SinkRemoval() {}
+
+    /** Whether a committed job must end as failed, since one of its outputs may be missing. */
+    static boolean leftUnpublished(Job job) {
+        return job.failure() != null && UNPUBLISHED.equals(job.failure().code());
+    }
+
+    private static boolean isUnpublished(Job job, int output) {
+        return job.committed() && job.commitment().outputs().get(output) == OutputStep.PREPARED;
+    }
 
     static boolean isPossible(Job job, long now) {
         boolean ending = job.state() == JobState.COMMITTING && job.committed()
@@ -39,12 +52,23 @@ final class SinkRemoval {
         }
         StringJoiner note = new StringJoiner("; ", "An administrator has given up the job's sinks: ", ".");
         OutputActionPlanner.sinksToClean(job).forEach(output -> {
-            boolean unpublished = job.committed() && job.commitment().outputs().get(output) == OutputStep.PREPARED;
             note.add(job.submission().outputs().get(output).uri()
-                    + (unpublished ? " may not be published" : " is not cleaned"));
+                    + (isUnpublished(job, output) ? " may not be published" : " is not cleaned"));
             records.add(new JobRecord.OutputStepDone(job.id(), output, OutputStep.CLEANED, now));
         });
         records.add(new JobRecord.Noted(job.id(), TextLimits.shortened(note.toString())));
+        if (OutputActionPlanner.sinksToClean(job).anyMatch(output -> isUnpublished(job, output))) {
+            // The job keeps the failure, finds that it is committed, and goes on with its other outputs.
+            Failure failure = new Failure(
+                    ErrorKind.USER.name(),
+                    UNPUBLISHED,
+                    note + " The job's other outputs are published.",
+                    "",
+                    "",
+                    "",
+                    "");
+            records.add(new JobRecord.StateChanged(job.id(), JobState.ABORTING, TextLimits.shortened(failure), now));
+        }
         return records;
     }
 }

@@ -121,7 +121,14 @@ final class Workers {
         return Math.abs(now - job.current().since()) > CANCEL_TIMEOUT_MILLIS // the clock may have been set back
                 || known.values().stream()
                         .flatMap(worker -> worker.running().stream())
-                        .noneMatch(id -> id.job().equals(job.id()) && id.kind() != StageKind.OUTPUT);
+                        .noneMatch(id ->
+                                id.job().equals(job.id()) && id.kind() != StageKind.OUTPUT && !hasSucceeded(job, id));
+    }
+
+    /** A poll that is being held still lists the attempts that have ended since it was sent. */
+    private static boolean hasSucceeded(Job job, AttemptId id) {
+        Attempt attempt = job.attempt(id);
+        return attempt != null && attempt.succeeded();
     }
 
     /** Registered workers, in no particular order. */

@@ -31,6 +31,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
@@ -723,5 +724,22 @@ class JobCoreTest {
 
     private MapLocations located(String job, BitSet known) {
         return (MapLocations) driver.send(new JobCommand.LocateMaps(job, known.toByteArray(), StageKind.MAP.stage()));
+    }
+
+    @Test
+    void cleaningDoesNotWaitForAPollThatListsAFinishedAttempt() {
+        CoreDriver two = new CoreDriver();
+        two.submit(1, 0, "file:/out");
+        two.report("a", two.end(two.join("a").get(0)));
+        AttemptId map = two.join("b").get(0);
+        two.poll("b", map);
+        two.report("b", two.end(map));
+        for (OutputAction action : List.of(OutputAction.PREPARE, OutputAction.PUBLISH, OutputAction.CLEAN)) {
+            List<AttemptId> steps = two.poll("a");
+            assertEquals(
+                    List.of(action),
+                    steps.stream().map(step -> Job.actionOf(step.task())).toList());
+            two.report("a", two.end(steps.get(0)));
+        }
     }
 }

@@ -46,11 +46,11 @@ class SinkRemovalTest {
     }
 
     @Test
-    void aCommittedJobSaysWhatWasNotPublished() {
+    void aCommittedJobFailsAndSaysWhatWasNotPublished() {
         driver.report("w", driver.end(driver.join("w").get(0)));
         driver.report("w", driver.end(driver.poll("w").get(0)));
         removeWhileHanging(driver.poll("w").get(0));
-        assertEquals(JobState.SUCCEEDED, driver.status(job).state());
+        assertEquals(JobState.FAILED, driver.status(job).state());
         assertTrue(driver.status(job).note().contains("table may not be published"));
     }
 }
