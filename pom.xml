@@ -51,7 +51,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <rondo.test.groups/>
     <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
-    <!-- JVMs with tests at once; two in modules whose tests start clusters, which wait more than they work. -->
+    <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
     <!-- On two cores, the optimising compiler costs short tests more than it gains. -->

@@ -15,6 +15,10 @@
   <name>rondo-base</name>
   <description>The floor under every daemon, without a word of MapReduce.</description>
 
+  <properties>
+    <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>
