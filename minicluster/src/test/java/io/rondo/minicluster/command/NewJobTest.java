@@ -118,10 +118,13 @@ class NewJobTest {
 
         succeed(project, "mvn -B -q dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=seen");
         String seen = Files.readString(project.resolve("seen"));
-        assertTrue(
-                seen.matches("[^:]*/rondo-api-[^/:]*-authors\\.jar(:[^:]*/rondo-(formats|jdbc)-[^/:]*\\.jar){2}"),
-                seen);
-        try (JarFile jar = new JarFile(seen.split(":")[0])) {
+        List<Path> jars = Stream.of(seen.split(":")).sorted().map(Path::of).toList();
+        assertEquals(
+                List.of("rondo-api", "rondo-client", "rondo-formats", "rondo-jdbc"),
+                jars.stream()
+                        .map(jar -> jar.getFileName().toString().replaceFirst("-[0-9].*", ""))
+                        .toList());
+        try (JarFile jar = new JarFile(jars.get(0).toFile())) {
             assertEquals(
                     0,
                     jar.stream()
