@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -12,4 +13,19 @@ import java.util.List;
 public record Choice(byte[] content, List<Integer> skipped) {
     /** The content must fit into an entry of the journal. */
     public static final int MAX_BYTES = 40_000;
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Choice that && Arrays.equals(content, that.content) && skipped.equals(that.skipped);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(content) + skipped.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "Choice[content=" + Arrays.toString(content) + ", skipped=" + skipped + "]";
+    }
 }
