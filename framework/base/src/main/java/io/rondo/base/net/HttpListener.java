@@ -38,8 +38,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -64,7 +65,8 @@ public final class HttpListener implements AutoCloseable {
 
     private final EventLoops loops = new EventLoops();
     private final ConnectionLimits limits = new ConnectionLimits(MAX_ADMITTED, Clock.SYSTEM);
-    private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("http"));
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0, 2 * MAX_ADMITTED, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), new DaemonThreads("http"));
     private final Map<String, Semaphore> threadsByAccount = new ConcurrentHashMap<>();
     private final Function<Request, Admission> admit;
     private final int port;
