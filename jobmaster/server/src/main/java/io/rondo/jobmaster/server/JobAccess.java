@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 final class JobAccess implements AutoCloseable {
     private static final int THREADS = 4;
 
-    /** Workers renew these certificates every few minutes, so a job outlasts this long a time without a master. */
+    /** Workers renew these certificates every few minutes, so a job survives a day without a master. */
     private static final Duration TASK_LIFETIME = Duration.ofDays(1);
 
     private final AccessControl control;
