@@ -50,6 +50,7 @@ class StepsTest {
         HUGE_GROUP,
         MANY_KEYS,
         SORTED_COUNTS,
+        MUTABLE_JOIN,
         SMALL_JOIN,
         FAILING_JOIN,
         SWALLOWED_FAILURE,
@@ -115,6 +116,10 @@ class StepsTest {
                                     approximateDistinct(text -> text),
                                     (all, about) -> all + " " + (Math.abs(about - all) < all / 20));
                 case SORTED_COUNTS -> numbers(3_000).fold(Long::sum).sortedBy(n -> -n);
+                case MUTABLE_JOIN ->
+                    numbers(2)
+                            .map(n -> new long[] {5})
+                            .leftJoin(numbers(2).keyBy(n -> 0L), (array, other) -> other == null ? 0L : ++array[0]);
                 case SMALL_JOIN -> numbers(1_000).join(numbers(100), Long::sum);
                 case FAILING_JOIN -> numbers(1_000).join(numbers(100), (left, right) -> left / (right - 7));
                 case SWALLOWED_FAILURE ->
@@ -163,6 +168,7 @@ class StepsTest {
         "NULL_STRINGS, 0;1:one;",
         "NULL_AGGREGATES, 0:2 null;1:2 3;",
         "MUTABLE_VALUES, 0:6;0:6;",
+        "MUTABLE_JOIN, 0:6;0:6;1:0;",
         "REUSED_VALUES, 0:0;0:1;",
         "HUGE_GROUP, 100:40000 30000 40000;",
         "MANY_KEYS, 1.5:200000 true;"

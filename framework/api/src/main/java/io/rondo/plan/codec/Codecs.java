@@ -49,7 +49,7 @@ public final class Codecs {
             return bytes.nullable();
         }
         if (codec.fixedLength() == 0) {
-            return codec instanceof NothingCodec ? codec : new NullableUnitCodec<>(codec);
+            return codec instanceof NothingCodec ? codec : new NullFirstCodec<>(codec);
         }
         return new NullableCodec<>(codec);
     }

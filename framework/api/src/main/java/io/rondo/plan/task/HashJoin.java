@@ -21,8 +21,9 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
     private final UnaryOperator<Object> copyLeft;
     private final BroadcastTable.Reader right;
     private final TaskHost host;
-    private final Object[] keys;
-    private final Object[] values;
+    private final boolean mutable;
+    private final Object[] keys = new Object[BATCH];
+    private final Object[] values = new Object[BATCH];
     private int waiting;
 
     HashJoin(Action.Join join, DataType keyType, BroadcastTable table, TaskHost host) {
@@ -31,14 +32,17 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
         this.copyLeft = Copies.of(join.leftType());
         this.right = table.reader(join.right().keys(), join.right().values());
         this.host = host;
-        this.keys = new Object[Copies.needed(keyType) || Copies.needed(join.leftType()) ? 1 : BATCH];
-        this.values = new Object[keys.length];
+        this.mutable = Copies.needed(keyType) || Copies.needed(join.leftType());
     }
 
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
         if (key == null && !right.takesNull()) {
             throw new IllegalArgumentException("A record to be joined has null as its key. Its value: " + value);
+        }
+        if (mutable) {
+            join(key, value, right.find(key), out);
+            return;
         }
         keys[waiting] = key;
         values[waiting++] = value;
@@ -54,7 +58,7 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
         waiting = 0;
         for (int i = 0; i < places.length; i++) {
             try {
-                join(keys[i], values[i], places[i], out);
+                join(keys[i], values[i], right.moveTo(places[i]), out);
             } catch (Exception | Error e) {
                 host.failedAt(keys[i]);
                 throw e;
@@ -62,8 +66,8 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
         }
     }
 
-    private void join(Object key, Object value, int place, Emitter<Object, Object> out) throws Exception {
-        if (!right.moveTo(place) && keepsLeft) {
+    private void join(Object key, Object value, boolean found, Emitter<Object, Object> out) throws Exception {
+        if (!found && keepsLeft) {
             out.emit(key, function.apply(value, null));
         }
         while (right.hasNext()) {
