@@ -217,30 +217,6 @@ public final class LocalStorage implements OutputStorage {
                 path, FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
-    private record LocalOutputFile(Path path, FileChannel channel) implements OutputFile {
-        @Override
-        public void write(byte[] source, int offset, int length) throws IOException {
-            ByteBuffer buffer = ByteBuffer.wrap(source, offset, length);
-            try {
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-            } catch (IOException e) { // the message lacks the path
-                throw (IOException) new FileSystemException(path.toString(), null, e.getMessage()).initCause(e);
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            if (channel.isOpen()) {
-                try (channel) {
-                    channel.force(true);
-                }
-                Disk.syncDirectory(path.getParent());
-            }
-        }
-    }
-
     /**
      * POSIX lets a directory replace an empty one, so existence is checked first. No other job creates the target
      * between the check and the rename, as this one holds the reservation.
