@@ -4,6 +4,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.ForwardingEngine;
@@ -11,8 +12,10 @@ import io.rondo.client.engine.LocalDirectory;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 
 /** A minicluster for one client. Closing it kills its jobs first, so that they leave nothing beside their outputs. */
 public final class EmbeddedEngine extends ForwardingEngine {
@@ -36,6 +39,7 @@ public final class EmbeddedEngine extends ForwardingEngine {
 
         @Override
         public Engine start(Settings settings) {
+            new DaemonThreads("preload").newThread(Provider::loadTls).start();
             Closer parts = new Closer();
             try {
                 Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
@@ -44,6 +48,15 @@ public final class EmbeddedEngine extends ForwardingEngine {
             } catch (RuntimeException e) {
                 parts.close();
                 throw e;
+            }
+        }
+
+        /** ZooKeeper's client loads this even without TLS. It takes 0.1 s, which pass here while the server starts. */
+        private static void loadTls() {
+            try {
+                SSLContext.getDefault();
+            } catch (NoSuchAlgorithmException e) {
+                // ZooKeeper's client meets the same failure, and goes on.
             }
         }
     }

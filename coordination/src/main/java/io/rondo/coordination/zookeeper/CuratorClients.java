@@ -20,7 +20,6 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.ClientInfo;
@@ -158,13 +157,12 @@ final class CuratorClients {
                 watcher.process(event);
             };
             return credential == null
-                    ? new ZooKeeper(
+                    ? new QuicklyClosingZooKeeper(
                             address, sessionMillis, watching, mayBeReadOnly, ZooKeeperTls.clientConfig(settings.tls()))
-                    : new ZooKeeper(
+                    : new QuicklyClosingZooKeeper(
                             address,
                             sessionMillis,
                             watching,
-                            0,
                             credential.text(),
                             mayBeReadOnly,
                             ZooKeeperTls.hosts(address),

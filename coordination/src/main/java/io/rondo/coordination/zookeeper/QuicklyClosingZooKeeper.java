@@ -1,0 +1,54 @@
+package io.rondo.coordination.zookeeper;
+
+import io.rondo.base.lifecycle.DaemonThreads;
+import java.io.IOException;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/**
+ * A client whose {@link #close} returns when the session has ended. ZooKeeper's own also waits for a thread that sleeps
+ * 100 ms after it has closed the socket, which was a seventh of the time of a small embedded job.
+ */
+@SuppressWarnings("try") // the inherited close throws InterruptedException
+final class QuicklyClosingZooKeeper extends ZooKeeper {
+    private static final DaemonThreads THREADS = new DaemonThreads("zookeeper-close");
+
+    QuicklyClosingZooKeeper(
+            String address, int sessionMillis, Watcher watcher, boolean mayBeReadOnly, ZKClientConfig config)
+            throws IOException {
+        super(address, sessionMillis, watcher, mayBeReadOnly, config);
+    }
+
+    /** Starts a new session with a password. */
+    QuicklyClosingZooKeeper(
+            String address,
+            int sessionMillis,
+            Watcher watcher,
+            byte[] password,
+            boolean mayBeReadOnly,
+            HostProvider hosts,
+            ZKClientConfig config)
+            throws IOException {
+        super(address, sessionMillis, watcher, 0, password, mayBeReadOnly, hosts, config);
+    }
+
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // the other thread takes the lock
+    public void close() throws InterruptedException {
+        Thread closing = THREADS.newThread(this::closeFully);
+        closing.start();
+        while (closing.isAlive() && getState().isAlive()) {
+            closing.join(1);
+        }
+    }
+
+    private void closeFully() {
+        try {
+            super.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
