@@ -156,6 +156,9 @@ engine_flags() { # heap in MiB; why these, see JvmFlags.java
     -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
     "-Xms$(($1 < 256 ? $1 : 256))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
+  local huge_pages=
+  read -r huge_pages 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || true
+  case "$huge_pages" in *'[madvise]'*) flags+=(-XX:+UseTransparentHugePages) ;; esac
 }
 
 client_flags() {
