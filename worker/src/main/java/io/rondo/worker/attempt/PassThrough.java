@@ -7,6 +7,7 @@ import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Operator;
+import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.StageGraph;
 import java.util.Optional;
 
@@ -37,10 +38,22 @@ final class PassThrough {
                                 .isPresent()
                         && output.directory().isEmpty();
             }
+            if (consumer.operation() instanceof Operation.Measure) {
+                return maySend;
+            }
             return consumer.operation() instanceof Operation.Send send
                     ? maySend && !send.shuffle().format().callsFunctions()
                     : consumer.operation() instanceof Operation.Union && consumersTakeViews(graph, consumer, maySend);
         });
+    }
+
+    /** Whether a shuffle gets an operator's own records, and not their measured size. */
+    static boolean reaches(StageGraph graph, Operator operator, Shuffle shuffle) {
+        return operator.consumers().stream()
+                .map(graph.operators()::get)
+                .anyMatch(consumer -> consumer.operation() instanceof Operation.Send send
+                        ? send.shuffle().id() == shuffle.id()
+                        : consumer.operation() instanceof Operation.Union && reaches(graph, consumer, shuffle));
     }
 
     /** The same shape for records that are views. */

@@ -79,7 +79,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     /** Loads all partitions of a shuffle. */
     BroadcastTable table(Shuffle shuffle) throws IOException, InterruptedException {
-        BroadcastTable table = new BroadcastTable();
+        BroadcastTable.Builder table = new BroadcastTable.Builder();
         for (Stage sender : graph.senders(shuffle)) {
             for (int partition = 0; partition < shuffle.partitions(); partition++) {
                 for (SegmentSource source : fetch(sender, shuffle, partition, more -> reportFetched(fetched))) {
@@ -87,10 +87,10 @@ final class ShuffleInputs implements AutoCloseable {
                 }
             }
         }
-        return table;
+        return table.build();
     }
 
-    private void load(SegmentSource source, BroadcastTable table) throws IOException {
+    private void load(SegmentSource source, BroadcastTable.Builder table) throws IOException {
         try (SegmentCursor record = new SegmentCursor(source)) {
             while (record.next()) {
                 attempt.checkCancelled();

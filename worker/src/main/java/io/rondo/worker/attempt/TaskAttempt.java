@@ -107,7 +107,7 @@ final class TaskAttempt implements TaskHost {
         List<ShuffleShape<Object, Object>> shapes = new ArrayList<>();
         for (Shuffle shuffle : stage.sends()) {
             ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
-            shapes.add(views ? PassThrough.ofViews(shape) : shape);
+            shapes.add(views && PassThrough.reaches(graph, head, shuffle) ? PassThrough.ofViews(shape) : shape);
         }
         if (!shapes.isEmpty()) {
             Files.deleteIfExists(scratch().resolve(id.name()));

@@ -1,8 +1,5 @@
 package io.rondo.plan.bytes;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -11,33 +8,25 @@ import java.nio.charset.StandardCharsets;
  * Other lone surrogates, which valid text does not have, are written as three such bytes each.
  */
 public final class Utf8 {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long HIGH_BITS = 0x8080808080808080L;
     private static final int ESCAPE = 0xDC00;
+
+    /** Between these lengths the JDK's vectorised encoder is faster than a loop, although it makes a copy. */
+    private static final int MIN_BULK = 16;
+
+    private static final int MAX_BULK = 1 << 20;
 
     private Utf8() {}
 
     public static String decode(byte[] bytes, int offset, int length) {
-        if (isAscii(bytes, offset, length)) {
-            return new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
-        }
-        return decodeSlowly(bytes, offset, length);
+        return ByteScan.isAscii(bytes, offset, offset + length)
+                ? decodeAscii(bytes, offset, length)
+                : decodeSlowly(bytes, offset, length);
     }
 
-    private static boolean isAscii(byte[] bytes, int offset, int length) {
-        int i = offset;
-        int end = offset + length;
-        for (; i + 8 <= end; i += 8) {
-            if (((long) LONGS.get(bytes, i) & HIGH_BITS) != 0) {
-                return false;
-            }
-        }
-        for (; i < end; i++) {
-            if (bytes[i] < 0) {
-                return false;
-            }
-        }
-        return true;
+    /** Decodes bytes that are known to be ASCII. */
+    @SuppressWarnings("deprecation") // this constructor is exact for ASCII, and small enough to be inlined
+    public static String decodeAscii(byte[] bytes, int offset, int length) {
+        return new String(bytes, 0, offset, length);
     }
 
     private static String decodeSlowly(byte[] bytes, int offset, int length) {
@@ -98,6 +87,25 @@ public final class Utf8 {
     }
 
     public static void encode(String text, ByteOutput out) {
+        if (text.length() < MIN_BULK || text.length() > MAX_BULK) {
+            encodeByCharacter(text, out);
+        } else {
+            encodeInBulk(text, out);
+        }
+    }
+
+    private static void encodeInBulk(String text, ByteOutput out) {
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        // The JDK writes a question mark for a lone surrogate.
+        if (ByteScan.indexOf('?', encoded, 0, encoded.length) < 0
+                || text.equals(new String(encoded, StandardCharsets.UTF_8))) {
+            out.write(encoded, 0, encoded.length);
+        } else {
+            encodeSlowly(text, 0, out);
+        }
+    }
+
+    private static void encodeByCharacter(String text, ByteOutput out) {
         int length = text.length();
         out.ensure(length);
         byte[] bytes = out.bytes;

@@ -4,7 +4,6 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
-import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -15,12 +14,12 @@ public final class KeyValueLines extends LineFormat<String, String> {
         return new LineReader<>(file, slice) {
             @Override
             public String key() {
-                return Utf8.decode(lines.bytes(), lines.start(), lines.firstField());
+                return lines.text(lines.start(), lines.firstField());
             }
 
             @Override
             public String value() {
-                return Utf8.decode(lines.bytes(), lines.restStart(), lines.restLength());
+                return lines.text(lines.restStart(), lines.restLength());
             }
         };
     }

@@ -2,14 +2,13 @@ package io.rondo.plan.format;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -19,11 +18,8 @@ import java.util.Optional;
  * line. A CR without LF is data.
  */
 final class LineScanner {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final int BUFFER = 1 << 20;
-    private static final long LINE_FEEDS = 0x0A0A0A0A0A0A0A0AL;
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGHS = 0x8080808080808080L;
 
     private final InputFile file;
     /** The file if it is compressed, since it finds the end of the slice only while reading; otherwise null. */
@@ -37,6 +33,10 @@ final class LineScanner {
     private int filled;
     private int next;
     private boolean atEnd;
+
+    /** Whether all bytes that were read so far are ASCII. One check of the buffer is faster than one for each line. */
+    private boolean ascii = true;
+
     private int lineStart;
     private int lineEnd;
     /** The length of the line's first field; negative if not computed yet. */
@@ -73,7 +73,7 @@ final class LineScanner {
      */
     private void skipStartedLine() throws IOException {
         while (bufferAt + next < sliceEnd) {
-            int feed = indexOfLineFeed(buffer, next, filled);
+            int feed = ByteScan.indexOf('\n', buffer, next, filled);
             if (feed >= 0) {
                 next = feed + 1;
                 return;
@@ -103,7 +103,7 @@ final class LineScanner {
         firstField = -1;
         int from = next;
         while (true) {
-            int feed = indexOfLineFeed(buffer, from, filled);
+            int feed = ByteScan.indexOf('\n', buffer, from, filled);
             if (feed >= 0) {
                 next = feed + 1;
                 lineEnd = feed > lineStart && buffer[feed - 1] == '\r' ? feed - 1 : feed;
@@ -169,8 +169,14 @@ final class LineScanner {
             atEnd = true;
             return false;
         }
+        ascii = ascii && ByteScan.isAscii(buffer, filled, filled + read);
         filled += read;
         return true;
+    }
+
+    /** Decodes a part of {@link #bytes}. */
+    String text(int start, int length) {
+        return ascii ? Utf8.decodeAscii(buffer, start, length) : Utf8.decode(buffer, start, length);
     }
 
     byte[] bytes() {
@@ -188,11 +194,8 @@ final class LineScanner {
     /** The length of the line up to its first tab, or of the whole line without a tab. */
     int firstField() {
         if (firstField < 0) {
-            int at = lineStart;
-            while (at < lineEnd && buffer[at] != '\t') {
-                at++;
-            }
-            firstField = at - lineStart;
+            int tab = ByteScan.indexOf('\t', buffer, lineStart, lineEnd);
+            firstField = (tab < 0 ? lineEnd : tab) - lineStart;
         }
         return firstField;
     }
@@ -212,25 +215,5 @@ final class LineScanner {
 
     void close() throws IOException {
         file.close();
-    }
-
-    /**
-     * Compares eight bytes at a time: after the exclusive or, a byte is zero where a line feed was (Mycroft's test).
-     */
-    private static int indexOfLineFeed(byte[] bytes, int from, int to) {
-        int i = from;
-        for (; i + 8 <= to; i += 8) {
-            long word = (long) LONGS.get(bytes, i) ^ LINE_FEEDS;
-            long zeros = word - ONES & ~word & HIGHS;
-            if (zeros != 0) {
-                return i + (Long.numberOfTrailingZeros(zeros) >>> 3);
-            }
-        }
-        for (; i < to; i++) {
-            if (bytes[i] == '\n') {
-                return i;
-            }
-        }
-        return -1;
     }
 }

@@ -20,7 +20,7 @@ public final class TextLines extends LineFormat<Long, String> {
 
             @Override
             public String value() {
-                return Utf8.decode(lines.bytes(), lines.start(), lines.length());
+                return lines.text(lines.start(), lines.length());
             }
         };
     }

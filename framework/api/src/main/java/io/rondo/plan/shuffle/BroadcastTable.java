@@ -2,6 +2,7 @@ package io.rondo.plan.shuffle;
 
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Copies;
 import java.lang.invoke.MethodHandles;
@@ -9,10 +10,12 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.stream.LongStream;
 
 /**
  * All records of a shuffle in a hash table, for lookups and hash joins. Records stay encoded, so the table is compact,
- * and the tasks of a process can share it. One thread fills it; after that any number may read.
+ * and the tasks of a process can share it. Immutable.
  *
  * <pre>
  * slot   hash:32 address:32                                0 if free; open addressing
@@ -31,80 +34,118 @@ public final class BroadcastTable {
     private static final int MAX_PAGES = 1 << Integer.SIZE - PAGE_BITS;
     private static final int MAX_HEADER = 14;
 
-    /** Page 0 is not used, so that no address is 0. */
-    private final byte[][] pages = new byte[MAX_PAGES][];
+    /** So many slots are prefetched together when the table is built. */
+    private static final int BATCH = 64;
 
-    private final ByteInput filling = new ByteInput();
-    private int lastPage;
-    private ByteOutput tail = new ByteOutput(0);
-    private long[] slots = new long[64];
-    private int keys;
+    private final byte[][] pages;
+    private final long[] slots;
     private byte[] repeatedKey;
 
-    /** Adds a copy of a record. Its key begins at index 0. */
-    public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
-        int hash = (int) KeyHash.hash(key, 0, keyLength);
-        int slot = slot(hash, key, 0, keyLength, filling);
-        int next = (int) slots[slot];
-        int address = allocate(MAX_HEADER + keyLength + valueLength);
-        INTS.set(tail.bytes, tail.position, next);
-        tail.position += Integer.BYTES;
-        tail.writeLength(keyLength);
-        tail.writeLength(valueLength);
-        tail.write(key, 0, keyLength);
-        tail.write(value, valueOffset, valueLength);
-        slots[slot] = (long) hash << Integer.SIZE | Integer.toUnsignedLong(address);
-        if (next == 0 && ++keys > slots.length / 4 * 3) {
-            grow();
-        } else if (next != 0 && repeatedKey == null) {
-            repeatedKey = Arrays.copyOf(key, keyLength);
-        }
-    }
+    /** Collects the records of one table, so that its size is known before they are indexed. For one thread. */
+    public static final class Builder {
+        /** Page 0 is not used, so that no address is 0. */
+        private final byte[][] pages = new byte[MAX_PAGES][];
 
-    private int allocate(int bytes) {
-        if (Math.min(tail.limit, PAGE) - tail.position < bytes) {
-            if (++lastPage == MAX_PAGES) {
-                throw new IllegalStateException("A lookup has more than 4 GiB. Use a join in its place.");
-            }
-            tail = new ByteOutput(Math.max(PAGE, bytes));
-            pages[lastPage] = tail.bytes;
-        }
-        return lastPage << PAGE_BITS | tail.position;
-    }
+        private final LongStream.Builder slots = LongStream.builder();
+        private int records;
+        private int lastPage;
+        private ByteOutput tail = new ByteOutput(0);
 
-    private void grow() {
-        long[] before = slots;
-        slots = new long[2 * before.length];
-        for (long entry : before) {
-            if (entry != 0) {
-                int slot = (int) (entry >>> Integer.SIZE) & slots.length - 1;
-                while (slots[slot] != 0) {
-                    slot = slot + 1 & slots.length - 1;
+        /** Adds a copy of a record. Its key begins at index 0. */
+        public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
+            int address = allocate(MAX_HEADER + keyLength + valueLength);
+            INTS.set(tail.bytes, tail.position, 0);
+            tail.position += Integer.BYTES;
+            tail.writeLength(keyLength);
+            tail.writeLength(valueLength);
+            tail.write(key, 0, keyLength);
+            tail.write(value, valueOffset, valueLength);
+            slots.add(KeyHash.hash(key, 0, keyLength) << Integer.SIZE | Integer.toUnsignedLong(address));
+            records++;
+        }
+
+        private int allocate(int bytes) {
+            if (Math.min(tail.limit, PAGE) - tail.position < bytes) {
+                if (++lastPage == MAX_PAGES) {
+                    throw new IllegalStateException("A lookup has more than 4 GiB. Use a join in its place.");
                 }
-                slots[slot] = entry;
+                tail = new ByteOutput(Math.max(PAGE, bytes));
+                pages[lastPage] = tail.bytes;
             }
+            return lastPage << PAGE_BITS | tail.position;
         }
+
+        /** Makes the table. The builder cannot be used afterwards. */
+        public BroadcastTable build() {
+            BroadcastTable table = new BroadcastTable(pages, records);
+            PrimitiveIterator.OfLong all = slots.build().iterator();
+            while (all.hasNext()) {
+                table.indexBatch(all);
+            }
+            return table;
+        }
+    }
+
+    /** At most three quarters of the slots will be used. */
+    private BroadcastTable(byte[][] pages, int records) {
+        this.pages = pages;
+        this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
+    }
+
+    /** Prefetches like {@link Reader#findAll}. */
+    private void indexBatch(PrimitiveIterator.OfLong all) {
+        long[] batch = new long[BATCH];
+        long[] prefetched = new long[BATCH];
+        int count = 0;
+        while (count < BATCH && all.hasNext()) {
+            batch[count++] = all.nextLong();
+        }
+        for (int i = 0; i < count; i++) {
+            prefetched[i] = slots[hashOf(batch[i]) & slots.length - 1];
+        }
+        for (int i = 0; i < count; i++) {
+            int slot = firstOfHash(hashOf(batch[i]));
+            slots[slots[slot] == 0 ? slot : link(batch[i])] = batch[i];
+        }
+    }
+
+    /** Puts an entry before the earlier ones of its key, if there are any, and returns the key's slot. */
+    private int link(long added) {
+        ByteInput entry = new ByteInput();
+        int address = (int) added;
+        int keyLength = open(address, entry);
+        byte[] page = entry.bytes;
+        int keyEnd = entry.position;
+        int slot = slot(hashOf(added), page, keyEnd - keyLength, keyEnd, entry);
+        INTS.set(page, address & PAGE - 1, (int) slots[slot]);
+        if (slots[slot] != 0 && repeatedKey == null) {
+            repeatedKey = Arrays.copyOfRange(page, keyEnd - keyLength, keyEnd);
+        }
+        return slot;
+    }
+
+    private static int hashOf(long slot) {
+        return (int) (slot >>> Integer.SIZE);
     }
 
     /** The slot of the key, or the free one where it belongs. */
     private int slot(int hash, byte[] key, int from, int to, ByteInput entry) {
-        for (int slot = hash & slots.length - 1; ; slot = slot + 1 & slots.length - 1) {
-            if (slots[slot] == 0) {
-                return slot;
-            }
-            if ((int) (slots[slot] >>> Integer.SIZE) == hash) {
-                int keyLength = open((int) slots[slot], entry);
-                if (Arrays.equals(key, from, to, entry.bytes, entry.position - keyLength, entry.position)) {
-                    return slot;
-                }
-            }
+        int slot = hash & slots.length - 1;
+        while (slots[slot] != 0 && !(hashOf(slots[slot]) == hash && hasKey((int) slots[slot], key, from, to, entry))) {
+            slot = slot + 1 & slots.length - 1;
         }
+        return slot;
+    }
+
+    private boolean hasKey(int address, byte[] key, int from, int to, ByteInput entry) {
+        int length = open(address, entry);
+        return length == to - from && ByteScan.equal(key, from, entry.bytes, entry.position - length, length);
     }
 
     /** The first slot that has this hash or is free. */
     private int firstOfHash(int hash) {
         int slot = hash & slots.length - 1;
-        while (slots[slot] != 0 && (int) (slots[slot] >>> Integer.SIZE) != hash) {
+        while (slots[slot] != 0 && hashOf(slots[slot]) != hash) {
             slot = slot + 1 & slots.length - 1;
         }
         return slot;
@@ -175,6 +216,8 @@ public final class BroadcastTable {
             for (int i = 0; i < count; i++) {
                 keyCodec.write(wanted[i], encoded);
                 ends[i + 1] = encoded.position;
+            }
+            for (int i = 0; i < count; i++) {
                 hashes[i] = (int) KeyHash.hash(encoded.bytes, ends[i], ends[i + 1] - ends[i]);
             }
             for (int i = 0; i < count; i++) {
@@ -187,7 +230,9 @@ public final class BroadcastTable {
                 touched += touch(places[i]);
             }
             for (int i = 0; i < count; i++) {
-                places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)];
+                if (places[i] != 0 && !hasKey(places[i], encoded.bytes, ends[i], ends[i + 1], entry)) {
+                    places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)];
+                }
             }
             return places;
         }

@@ -2,7 +2,9 @@ package io.rondo.plan.task;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
+import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.shuffle.BroadcastTable;
 
@@ -21,11 +23,18 @@ final class TableSize implements Mapper<Object, Object, Object, Object> {
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) {
         if (bytes <= limit) {
-            record.position = 0;
-            format.keys().write(key, record);
-            format.values().write(value, record);
-            bytes += record.position + BroadcastTable.RECORD_OVERHEAD;
+            bytes += length(key, format.keys()) + length(value, format.values()) + BroadcastTable.RECORD_OVERHEAD;
         }
+    }
+
+    /** An engine may pass the bytes of a string as a view. */
+    private long length(Object object, Codec<Object> codec) {
+        if (object instanceof ByteView view) {
+            return view.length;
+        }
+        record.position = 0;
+        codec.write(object, record);
+        return record.position;
     }
 
     @Override

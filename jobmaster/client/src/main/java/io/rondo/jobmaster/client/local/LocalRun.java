@@ -183,13 +183,13 @@ final class LocalRun {
 
         @Override
         public BroadcastTable table(Shuffle shuffle) {
-            BroadcastTable table = new BroadcastTable();
+            BroadcastTable.Builder table = new BroadcastTable.Builder();
             for (int part = 0; part < shuffle.partitions(); part++) {
                 for (EncodedRecord record : records(shuffle).records(part)) {
                     table.add(record.key(), record.key().length, record.value(), 0, record.value().length);
                 }
             }
-            return table;
+            return table.build();
         }
 
         @Override
