@@ -20,6 +20,7 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobProfile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -96,6 +97,7 @@ class JobHistoryTest {
     void aNewMasterShowsTheJobsOfTheLastOne() throws IOException {
         List<String> jobs = new ArrayList<>();
         List<JobDetails> shown = new ArrayList<>();
+        Map<String, JobProfile> profiles = new HashMap<>();
         try (MiniCluster cluster = MiniCluster.start(shape())) {
             write(cluster.store(), "/good", "some\nlines\n");
             write(cluster.store(), "/bad", "poison\n");
@@ -104,6 +106,7 @@ class JobHistoryTest {
                 assertEquals(i == 1 ? JobState.FAILED : JobState.SUCCEEDED, end.state());
                 jobs.add(0, end.job());
                 shown.add(0, cluster.jobs().show(end.job()));
+                profiles.put(end.job(), cluster.jobs().profile(end.job()));
             }
             for (PathStatus file : files(cluster.store())) {
                 assertEquals(System.getProperty("user.name"), file.owner());
@@ -124,6 +127,10 @@ class JobHistoryTest {
                 assertEquals(before.status().counters(), now.status().counters());
                 assertEquals(before.status().failure(), now.status().failure());
                 assertEquals(before.submission(), now.submission());
+                JobProfile profile = cluster.jobs().profile(now.status().job());
+                assertEquals(profiles.get(now.status().job()).stages(), profile.stages());
+                assertEquals(
+                        now.attempts().size(), profile.timeline().attempts().size());
             }
             // A client that was not connected when its job ended gets the end, and a finished job cannot be killed.
             assertEquals(

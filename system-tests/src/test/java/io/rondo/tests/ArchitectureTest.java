@@ -105,7 +105,10 @@ class ArchitectureTest {
 
     /** Packages with pure code: no I/O, threads, clocks or logs. */
     private static final String[] PURE = {
-        "io.rondo.jobmaster.server.core..", "io.rondo.dfs.placement..", "io.rondo.dfs.namespace.core.."
+        "io.rondo.jobmaster.server.core..",
+        "io.rondo.jobmaster.client.profile..",
+        "io.rondo.dfs.placement..",
+        "io.rondo.dfs.namespace.core.."
     };
 
     private static final List<String> VAGUE_ENDINGS = List.of("Util", "Utils", "Helper", "Common", "Manager", "Impl");

@@ -172,6 +172,7 @@ public final class Worker implements AutoCloseable {
     private void poll(JobMasterClient polled) {
         long epoch = 0;
         boolean register = true;
+        MachineSampler machine = new MachineSampler(settings.scratch());
         while (!closed) {
             WorkerProtocol.Poll poll = new WorkerProtocol.Poll(
                     settings.id(),
@@ -184,7 +185,8 @@ public final class Worker implements AutoCloseable {
                     List.copyOf(jobsHere()),
                     register ? HeldOutputs.of(mapOutputs.held()) : List.of(),
                     leaving,
-                    settings.taskUsers().isPresent());
+                    settings.taskUsers().isPresent(),
+                    machine.health());
             try {
                 Work work = pollCall.run(
                         () -> polled.call(WorkerProtocol.POLL, poll, poll.leaving() ? LEAVE_TIMEOUT : TIMEOUT));

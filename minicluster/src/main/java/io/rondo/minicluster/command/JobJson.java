@@ -129,6 +129,7 @@ final class JobJson {
                         .toList());
         fields.put("setAside", list.setAside().stream().map(JobJson::setAside).toList());
         fields.put("incomplete", list.incomplete());
+        fields.put("next", list.next());
         return Json.of(fields);
     }
 

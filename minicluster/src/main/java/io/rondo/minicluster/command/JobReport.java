@@ -1,6 +1,7 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.text.Quantities;
 import io.rondo.command.ExitCode;
 import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.jobmaster.client.FailureText;
@@ -62,8 +63,8 @@ final class JobReport {
         return String.format(Locale.ROOT, "%.1f", Math.max(0, status.finished() - status.submitted()) / 1000.0);
     }
 
-    /** @param most the largest number of jobs that was requested */
-    static String list(JobList list, int most) {
+    /** @param now in ms since 1970, for the time of running jobs */
+    static String list(JobList list, long now) {
         List<JobStatus> jobs = list.jobs();
         String missing = list.incomplete()
                 ? "\nFinished jobs may be missing: the store does not answer. bin/ring status shows why."
@@ -73,20 +74,22 @@ final class JobReport {
         }
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%-16s %-11s %-20s %-20s %-12s %s",
+                "%-16s %-11s %-20s %-12s %-20s %-12s %s",
                 "JOB",
                 "STATE",
                 "SUBMITTED",
+                "TIME",
                 "PROGRESS",
                 "USER",
                 "NAME"));
         for (JobStatus job : jobs) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%n%-16s %-11s %-20s %-20s %-12s %s",
+                    "%n%-16s %-11s %-20s %-12s %-20s %-12s %s",
                     job.job(),
                     ProgressDisplay.word(job.state()),
                     time(job.submitted()),
+                    Quantities.duration(job.millis(now)),
                     job.maps().done() + "/" + job.maps().tasks() + " maps "
                             + job.reduces().done() + "/" + job.reduces().tasks() + " red.",
                     job.user(),
@@ -103,9 +106,8 @@ final class JobReport {
                     job.cause(),
                     job.job()));
         }
-        if (jobs.size() == most) {
-            text.append("\nEarlier ones: bin/jobs list --before ")
-                    .append(jobs.get(most - 1).job());
+        if (!list.next().isEmpty()) {
+            text.append("\nFor earlier ones, add --before ").append(list.next());
         }
         return text.append(missing).toString();
     }
@@ -124,6 +126,8 @@ final class JobReport {
         text.append("\nsubmitted: ").append(time(status.submitted()));
         if (status.finished() > 0) {
             text.append("\nfinished:  ").append(time(status.finished()));
+            text.append("\ntook:      " + Quantities.duration(status.millis(status.finished())) + "; bin/jobs why "
+                    + status.job() + " says why");
         }
         text.append("\nprogram:   ").append(details.submission().code().programClass());
         text.append(' ').append(String.join(" ", details.submission().code().shownArguments()));
@@ -144,10 +148,12 @@ final class JobReport {
         for (AttemptInfo attempt : details.attempts()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%n  %-32s %-12s %-20s %s",
+                    "%n  %-32s %-12s %-20s %-20s %-12s %s",
                     attempt.attempt(),
                     attempt.state().toLowerCase(Locale.ROOT),
                     attempt.worker(),
+                    time(attempt.started()),
+                    attempt.ended() == 0 ? "" : Quantities.duration(Math.max(0, attempt.ended() - attempt.started())),
                     attempt.message() == null ? "" : attempt.message()));
         }
         if (!status.counters().isEmpty()) {

@@ -12,6 +12,8 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
+import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.List;
 import java.util.Map;
@@ -23,18 +25,19 @@ import org.apache.commons.cli.Options;
 
 /** {@code bin/jobs}: lists, shows, awaits and kills jobs, and lists and drains workers. */
 final class JobsCommand extends ClusterCommand {
-    private static final int MAX = 50;
+
     private static final long POLL_MILLIS = 500;
     private static final Set<String> ALONE = Set.of("list", "workers");
-    private static final Set<String> WITH_NAME = Set.of("show", "wait", "kill", "remove", "drain", "undrain");
+    private static final Set<String> WITH_NAME = Set.of("show", "why", "wait", "kill", "remove", "drain", "undrain");
     private static final String ACTIONS =
-            "list | show JOB | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER";
+            "list | show JOB | why JOB | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER";
 
     JobsCommand() {
         super(
                 "jobs",
                 ACTIONS,
                 "Lists, shows and kills jobs. wait blocks until a job is over and has the exit codes of bin/submit."
+                        + " why says why a job took as long as it did, and what to change."
                         + " remove deletes a job that the master could not read,"
                         + " or gives up the sinks that keep a job from ending."
                         + " workers lists the workers. drain lets a worker"
@@ -50,6 +53,11 @@ final class JobsCommand extends ClusterCommand {
     protected Options options() {
         return super.options()
                 .addOption(option("before", "JOB", "list the jobs that were submitted before this one"))
+                .addOption(option("user", "NAME", "list only this person's jobs"))
+                .addOption(option(
+                        "state", "STATE", "list only jobs in this state: " + String.join(", ", JobFilter.STATES)))
+                .addOption(option("name", "TEXT", "list only jobs whose name contains this, in any case"))
+                .addOption(option("last", "N", "list so many jobs (" + ListAction.DEFAULT_LIMIT + ")"))
                 .addOption(jsonOption());
     }
 
@@ -68,12 +76,21 @@ final class JobsCommand extends ClusterCommand {
             JobClient jobs = connection.jobs();
             switch (verb) {
                 case "list" -> {
-                    JobList list = jobs.jobs(MAX, line.getOptionValue("before", ""));
-                    print(json ? JobJson.list(list, job -> outputs(jobs, job)) : JobReport.list(list, MAX));
+                    JobList list = ListAction.of(
+                                    line, number(line, "last", ListAction.DEFAULT_LIMIT, 1, ListAction.MAX_LIMIT))
+                            .find(jobs);
+                    print(
+                            json
+                                    ? JobJson.list(list, job -> outputs(jobs, job))
+                                    : JobReport.list(list, System.currentTimeMillis()));
                 }
                 case "show" -> {
                     JobDetails details = jobs.show(words.get(1));
                     print(json ? JobJson.details(details) : JobReport.details(details));
+                }
+                case "why" -> {
+                    JobProfile profile = jobs.profile(words.get(1));
+                    print(json ? WhyAction.json(profile) : WhyAction.text(profile));
                 }
                 case "wait" -> {
                     return end(jobs.await(words.get(1), status -> {}), jobs, json);

@@ -311,6 +311,7 @@ final class AccessTable implements AutoCloseable {
                 case "owner", "user" -> "ann";
                 case "writerId" -> "i" + inode;
                 case "job" -> job;
+                case "method" -> ClientProtocol.WORKERS.name();
                 case "group", "before", "inside" -> "";
                 case "worker" -> null;
                 default -> UUID.randomUUID().toString();

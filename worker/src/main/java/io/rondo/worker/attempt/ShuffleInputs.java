@@ -59,6 +59,11 @@ final class ShuffleInputs implements AutoCloseable {
         ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(
                 attempt.id(), numbers.of(sender), sender.tasks(), sender.firstSegment(shuffle) + partition);
         List<SegmentSource> sources = reader.fetch(wanted, attempt::report, progress);
+        for (SegmentSource source : sources) {
+            if (source.spilled()) {
+                attempt.timer().spilled(source.length());
+            }
+        }
         attempt.timer().switchTo(before);
         return sources;
     }

@@ -1,6 +1,8 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
@@ -14,13 +16,18 @@ final class SplitInput implements TaskInput {
     private final RunningAttempt attempt;
     private final SplitReader reader;
     private long records;
+    private long files;
 
     SplitInput(TaskAttempt task, InputPlan<?, ?> input, InputSplit split, Storages storages) {
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
             task.context().setPosition(slice.uri(), slice.start());
-            return new TimedInputFile(storages.of(slice.uri()).open(slice), attempt.timer());
+            files += slice.start() == 0 ? 1 : 0;
+            AttemptTimer.Work before = attempt.timer().switchTo(AttemptTimer.Work.READING);
+            InputFile file = storages.of(slice.uri()).open(slice);
+            attempt.timer().switchTo(before);
+            return new TimedInputFile(file, attempt.timer());
         });
         if (input.source().isPresent()) {
             attempt.position().ofSource();
@@ -64,5 +71,8 @@ final class SplitInput implements TaskInput {
     public void count(Map<String, Long> counters) {
         counters.put("rondo.map-input-bytes", reader.bytesRead());
         counters.put("rondo.map-input-records", records);
+        if (files > 0) {
+            counters.put(AttemptRun.INPUT_FILES, files);
+        }
     }
 }

@@ -86,6 +86,7 @@ final class MultiPassMerge<K, V> implements AutoCloseable {
             SegmentSource merged = SegmentSource.inFile(file, writer.end(0));
             out.flush();
             files.put(merged, file);
+            timer.spilled(merged.length());
             whole = true;
             return merged;
         } finally {

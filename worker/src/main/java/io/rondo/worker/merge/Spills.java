@@ -83,6 +83,7 @@ public final class Spills implements AutoCloseable {
             Spill spill = new Spill(writer.write(out), null, file);
             out.flush();
             whole = true;
+            timer.spilled(spill.length());
             return spill;
         } finally {
             if (!whole) {

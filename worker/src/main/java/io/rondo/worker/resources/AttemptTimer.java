@@ -1,5 +1,6 @@
 package io.rondo.worker.resources;
 
+import io.rondo.jobmaster.client.protocol.AttemptRun;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -34,6 +35,8 @@ public final class AttemptTimer {
     private Work current = Work.USER_CODE;
     private final LongSupplier nanoTime;
     private long since;
+    private long spills;
+    private long spilledBytes;
 
     public AttemptTimer() {
         this(System::nanoTime);
@@ -74,15 +77,25 @@ public final class AttemptTimer {
         nanos[work.ordinal()] += part;
     }
 
+    /** Counts a scratch file that was written because memory was too small. */
+    public void spilled(long bytes) {
+        spills++;
+        spilledBytes += bytes;
+    }
+
     private void lap() {
         long now = nanoTime.getAsLong();
         nanos[current.ordinal()] += now - since;
         since = now;
     }
 
-    /** Adds {@code rondo.<stage>-<work>-ms} for each kind of work that took a millisecond. */
+    /** Adds {@code rondo.<stage>-<work>-ms} for each kind of work that took a millisecond, and the spills. */
     public void count(String stage, Map<String, Long> counters) {
         lap();
+        if (spills > 0) {
+            counters.put(AttemptRun.SPILLS, spills);
+            counters.put(AttemptRun.SPILLED_BYTES, spilledBytes);
+        }
         for (Work work : Work.values()) {
             long millis = nanos[work.ordinal()] / 1_000_000;
             if (millis > 0) { // may be negative, since samples are estimates

@@ -14,6 +14,11 @@ public interface SegmentSource {
 
     InputStream open() throws IOException;
 
+    /** Whether it was fetched into a scratch file, since memory was too small. */
+    default boolean spilled() {
+        return false;
+    }
+
     /** A segment of a file. */
     static SegmentSource inFile(Path file, MapOutput.Segment segment) {
         return new SegmentSource() {

@@ -131,6 +131,11 @@ final class SegmentBuffer extends OutputStream {
 
     private record InFile(Path file, long length) implements SegmentSource {
         @Override
+        public boolean spilled() {
+            return true;
+        }
+
+        @Override
         public InputStream open() throws IOException {
             return new BufferedInputStream(Files.newInputStream(file), STREAM_BUFFER);
         }

@@ -185,8 +185,17 @@ public sealed interface NamespaceRequest
         }
     }
 
-    /** The contents and the state of a node. {@code volumeFailures} says why it accepts no more chunks, or is empty. */
-    record NodeHealth(long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures) {}
+    /**
+     * The contents and the state of a node. {@code volumeFailures} says why it accepts no more chunks, or is empty.
+     *
+     * @param load the load average for each processor of its host; null if it is not known
+     */
+    record NodeHealth(
+            long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures, Double load) {
+        public NodeHealth(long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures) {
+            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null);
+        }
+    }
 
     /** Returns the state of all storage nodes. */
     record DescribeRing() implements NamespaceRequest {}

@@ -46,6 +46,7 @@ final class NamespaceAccess {
 
     private static final Set<Class<?>> OF_WEB = Set.of(
             NamespaceRequest.GetTable.class,
+            NamespaceRequest.DescribeRing.class,
             NamespaceRequest.Stat.class,
             NamespaceRequest.ListDirectory.class,
             NamespaceRequest.Open.class,

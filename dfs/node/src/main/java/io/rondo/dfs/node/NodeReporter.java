@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.HostLoad;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.dfs.client.NamespaceClient;
@@ -128,7 +129,13 @@ final class NodeReporter implements AutoCloseable {
                 repairer.complete(),
                 repairer.misplacedSlots(),
                 new NamespaceRequest.NodeHealth(
-                        store.chunks(), store.bytes(), store.freeBytes(), repairer.missing(), store.damaged(), failed),
+                        store.chunks(),
+                        store.bytes(),
+                        store.freeBytes(),
+                        repairer.missing(),
+                        store.damaged(),
+                        failed,
+                        HostLoad.perProcessor()),
                 1 - healthyShare,
                 checkpoint.promisedEpoch(),
                 checkpoint.journaled());

@@ -3,13 +3,18 @@ package io.rondo.jobmaster.client;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.dfs.client.ClusterProtocol;
+import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -30,6 +35,11 @@ public final class JobClient {
 
     public static JobClient connect(List<Address> masters, RpcNetwork network) {
         return new JobClient(new JobMasterClient(masters, network));
+    }
+
+    /** For a web server with a certificate: a client that only reads, with the rights of this person. */
+    public static JobClient forVisitor(List<Address> masters, RpcNetwork network, String person) {
+        return new JobClient(new JobMasterClient(masters, network, person));
     }
 
     /** Submits a job and returns its id. The same submission again returns the same job. */
@@ -74,7 +84,45 @@ public final class JobClient {
      * @param before the id of a job, to list only jobs submitted before it; empty for the newest
      */
     public JobList jobs(int most, String before) {
-        return calls.call(ClientProtocol.LIST, new ClientProtocol.ListJobs(most, before), TIMEOUT);
+        return jobs(most, before, JobFilter.ALL);
+    }
+
+    /** The same for the jobs that match a filter. It asks as often as the search of a long history needs. */
+    public JobList jobs(int most, String before, JobFilter filter) {
+        List<JobStatus> found = new ArrayList<>();
+        String next = before;
+        JobList part;
+        do {
+            part = search(most - found.size(), next, filter);
+            found.addAll(part.jobs());
+            next = part.next();
+        } while (found.size() < most && !next.isEmpty() && !part.incomplete());
+        return new JobList(found, part.setAside(), part.incomplete(), next);
+    }
+
+    /** One step of that search, which takes a few seconds at most; see {@link JobList#next}. */
+    public JobList search(int most, String before, JobFilter filter) {
+        JobList part = calls.call(ClientProtocol.LIST, new ClientProtocol.ListJobs(most, before, filter), TIMEOUT);
+        // A master of an earlier version ignores the filter.
+        List<JobStatus> matching = part.jobs().stream()
+                .filter(job -> filter.matches(job.user(), job.state(), job.name()))
+                .toList();
+        return new JobList(matching, part.setAside(), part.incomplete(), part.next());
+    }
+
+    /** Where a job's time went. For a large running job the answer may be some seconds old. */
+    public JobProfile profile(String job) {
+        return calls.call(ClientProtocol.PROFILE, new ClientProtocol.ShowJob(job), TIMEOUT);
+    }
+
+    /** A page of a job's attempts with their times and counters. */
+    public AttemptQuery.Page attempts(AttemptQuery query) {
+        return calls.call(ClientProtocol.ATTEMPTS, query, TIMEOUT);
+    }
+
+    /** The addresses of the masters and storage nodes, and who leads. */
+    public ClusterProtocol.ClusterView cluster() {
+        return calls.call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), TIMEOUT);
     }
 
     /**

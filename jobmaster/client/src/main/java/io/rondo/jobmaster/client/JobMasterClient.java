@@ -7,6 +7,8 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -23,12 +25,19 @@ public final class JobMasterClient {
 
     private final List<Address> masters;
     private final RpcNetwork network;
+    private final String visitor;
     private final KnownLeader leader = new KnownLeader();
     private int next;
 
     public JobMasterClient(List<Address> masters, RpcNetwork network) {
+        this(masters, network, "");
+    }
+
+    /** @param visitor the person for whom a web server with a certificate calls; else empty */
+    JobMasterClient(List<Address> masters, RpcNetwork network, String visitor) {
         this.masters = List.copyOf(masters);
         this.network = network;
+        this.visitor = visitor;
     }
 
     /**
@@ -37,6 +46,16 @@ public final class JobMasterClient {
      * thread is interrupted, throws RETRYABLE {@code interrupted} at once, and the thread stays interrupted.
      */
     public <Q, A> A call(RpcMethod<Q, A> method, Q request, Duration timeout) {
+        if (visitor.isEmpty()) {
+            return callLeader(method, request, timeout);
+        }
+        ClientProtocol.VisitorCall call = new ClientProtocol.VisitorCall(
+                visitor, method.name(), Wire.of(method.request()).encode(request));
+        return Wire.of(method.reply())
+                .decode(callLeader(ClientProtocol.FOR_VISITOR, call, timeout).reply());
+    }
+
+    private <Q, A> A callLeader(RpcMethod<Q, A> method, Q request, Duration timeout) {
         long start = System.nanoTime();
         boolean answered = false;
         RondoException refusal = null;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class JobMasterClientTest {
-    private static final JobList NONE = new JobList(List.of(), List.of(), false);
+    private static final JobList NONE = new JobList(List.of(), List.of(), false, "");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final InProcessNetwork network = new InProcessNetwork();

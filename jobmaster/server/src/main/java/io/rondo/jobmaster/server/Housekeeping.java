@@ -21,6 +21,7 @@ final class Housekeeping implements AutoCloseable {
     private static final long MIN_INTERVAL_MILLIS = 1_000;
 
     private final JobHistory history;
+    private final HistorySearch search;
     private final Duration kept;
     private final ArtifactCleanup leftovers;
     private final BooleanSupplier leads;
@@ -28,8 +29,10 @@ final class Housekeeping implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-housekeeping"));
 
     /** @param kept how long finished jobs stay in the history */
-    Housekeeping(JobHistory history, Duration kept, ArtifactCleanup leftovers, BooleanSupplier leads) {
+    Housekeeping(
+            JobHistory history, HistorySearch search, Duration kept, ArtifactCleanup leftovers, BooleanSupplier leads) {
         this.history = history;
+        this.search = search;
         this.kept = kept;
         this.leftovers = leftovers;
         this.leads = leads;
@@ -41,6 +44,7 @@ final class Housekeeping implements AutoCloseable {
     private void cleanUp() {
         step(now -> history.removeThoseBefore(now - kept.toMillis()));
         step(leftovers::remove);
+        step(now -> search.updateIndex());
     }
 
     private void step(LongConsumer removal) {

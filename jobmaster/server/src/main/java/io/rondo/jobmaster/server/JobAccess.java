@@ -63,6 +63,18 @@ final class JobAccess implements AutoCloseable {
                 .on(ClientProtocol.LIST, this::list)
                 .on(ClientProtocol.WATCH, this::watch)
                 .on(
+                        ClientProtocol.PROFILE,
+                        (show, caller) -> asOwner(
+                                caller, "ProfileJob", show.job(), () -> call(ClientProtocol.PROFILE, show, caller)))
+                .on(
+                        ClientProtocol.ATTEMPTS,
+                        (query, caller) -> asOwner(
+                                caller,
+                                "ListAttempts",
+                                query.job(),
+                                () -> call(ClientProtocol.ATTEMPTS, query, caller)))
+                .on(ClientProtocol.FOR_VISITOR, new VisitorCalls(services)::serve)
+                .on(
                         ClientProtocol.SHOW,
                         (show, caller) ->
                                 asOwner(caller, "ShowJob", show.job(), () -> call(ClientProtocol.SHOW, show, caller)))
@@ -156,7 +168,8 @@ final class JobAccess implements AutoCloseable {
                                                                 .filter(job -> job.user()
                                                                         .equals(caller.name()))
                                                                 .toList(),
-                                                        list.incomplete())));
+                                                        list.incomplete(),
+                                                        list.next())));
     }
 
     /** Failures, notes and counters may contain a job's data. */

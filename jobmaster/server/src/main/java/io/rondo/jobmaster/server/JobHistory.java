@@ -14,18 +14,21 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.server.core.FinishedJob;
+import io.rondo.jobmaster.server.core.JobAttempts;
 import io.rondo.jobmaster.server.core.JobIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +42,7 @@ import org.slf4j.LoggerFactory;
 final class JobHistory {
     private static final Logger LOG = LoggerFactory.getLogger(JobHistory.class);
     private static final String DIRECTORY = StorePath.ENGINE_DIRECTORY + "/history";
-    private static final int JOBS_IN_A_DIRECTORY = 1_000;
+    static final int JOBS_IN_A_DIRECTORY = 1_000;
     /**
      * The prefix of a file that is being written. If its writer dies, the file is removed when it is as old as others.
      */
@@ -153,6 +156,15 @@ final class JobHistory {
         });
     }
 
+    /** Like {@link #status}, with the answer to a question about all attempts. */
+    <T> Optional<T> attempts(String job, Function<JobAttempts, T> question) {
+        return read(job).map(pages -> {
+            try (pages) {
+                return question.apply(JobAttempts.read(pages));
+            }
+        });
+    }
+
     private Optional<Pages> read(String job) {
         Optional<Long> number = JobIds.number(job);
         if (number.isEmpty()) {
@@ -168,18 +180,9 @@ final class JobHistory {
         }
     }
 
-    /** The newest jobs first, of those with a lower number than {@code before}. */
-    List<JobStatus> newest(int most, long before) {
-        List<JobStatus> found = new ArrayList<>();
-        for (PathStatus directory : newestFirst(children(DIRECTORY))) {
-            if (number(directory) * JOBS_IN_A_DIRECTORY < before) {
-                addNewest(directory.path(), most, before, found);
-            }
-            if (found.size() == most) {
-                break;
-            }
-        }
-        return found;
+    /** The numbers of the directories, the newest first. */
+    List<Long> directories() {
+        return newestFirst(children(DIRECTORY)).stream().map(JobHistory::number).toList();
     }
 
     /** The highest number of a job in the history; 0 if it is empty. */
@@ -200,24 +203,30 @@ final class JobHistory {
                 .toList();
     }
 
-    private void addNewest(String directory, int most, long before, List<JobStatus> found) {
-        List<ListedEntry> files = store.listWithChunks(directory).stream()
-                .filter(file -> number(file.status()) >= 0 && number(file.status()) < before)
-                .sorted(Comparator.comparingLong((ListedEntry file) -> number(file.status()))
-                        .reversed())
-                .toList();
-        for (ListedEntry file : files) {
-            if (found.size() == most) {
-                return;
+    /** The files in a directory by the numbers of their jobs. */
+    NavigableMap<Long, ListedEntry> files(long directory) {
+        NavigableMap<Long, ListedEntry> files = new TreeMap<>();
+        try {
+            store.listWithChunks(directory(directory * JOBS_IN_A_DIRECTORY))
+                    .forEach(file -> files.put(number(file.status()), file));
+        } catch (RondoException e) {
+            if (!e.is(ErrorCode.NO_SUCH_PATH)) {
+                throw e;
             }
-            try (Pages pages = new Pages(store.open(file.chunks()))) {
-                found.add(FinishedJob.status(pages.next()).withoutStages());
-            } catch (RuntimeException e) { // a removed or damaged file must not hide the others
-                if (e instanceof RondoException failure && failure.kind() == ErrorKind.RETRYABLE) {
-                    throw e;
-                }
-                LOG.warn("{} cannot be read: {}", file.status().path(), e.toString());
+        }
+        return files.tailMap(0L, true);
+    }
+
+    /** Empty if the file is removed or damaged, which must not hide the others. */
+    Optional<JobStatus> listed(ListedEntry file) {
+        try (Pages pages = new Pages(store.open(file.chunks()))) {
+            return Optional.of(FinishedJob.status(pages.next()).withoutStages());
+        } catch (RuntimeException e) {
+            if (e instanceof RondoException failure && failure.kind() == ErrorKind.RETRYABLE) {
+                throw e;
             }
+            LOG.warn("{} cannot be read: {}", file.status().path(), e.toString());
+            return Optional.empty();
         }
     }
 

@@ -6,6 +6,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.server.core.JobIds;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,13 +29,17 @@ import org.slf4j.LoggerFactory;
 final class JobLookup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobLookup.class);
     /** Limited so that a list fits into a message. */
-    static final int MAX_JOBS = 1_000;
+    static final int MAX_JOBS = 500;
 
     private static final int THREADS = 4;
     /** Less than a client's timeout. */
     private static final long TIMEOUT_MILLIS = 6_000;
 
+    /** After this time a search returns what it has found, and where to go on. */
+    private static final long SEARCH_NANOS = 2_000_000_000;
+
     private final JobHistory history;
+    private final HistorySearch search;
     private final ExecutorService threads =
             Executors.newFixedThreadPool(THREADS, new DaemonThreads("jobmaster-history"));
     private volatile LastNumber last = new LastNumber(-1, 0);
@@ -41,7 +47,8 @@ final class JobLookup implements AutoCloseable {
     /** The history's highest number, and the term in which it was read. */
     private record LastNumber(long epoch, long number) {}
 
-    JobLookup(JobHistory history) {
+    JobLookup(JobHistory history, HistorySearch search) {
+        this.search = search;
         this.history = history;
     }
 
@@ -108,18 +115,38 @@ final class JobLookup implements AutoCloseable {
      * The newest jobs in memory and in the history. If the history cannot be read, the list is marked as incomplete.
      *
      * @param before lists only jobs with a lower number
+     * @param remembered with one job more than {@code most} if there is one, to tell whether the list goes on
      */
-    CompletableFuture<JobList> list(int most, long before, CompletableFuture<JobList> remembered) {
-        return remembered.thenCompose(known -> read(() -> history.newest(most, before))
+    CompletableFuture<JobList> list(int most, long before, JobFilter filter, CompletableFuture<JobList> remembered) {
+        if (!filter.allowsFinished()) {
+            return remembered.thenApply(known -> page(most, known, HistorySearch.Found.NOTHING, false));
+        }
+        long start = System.nanoTime();
+        BooleanSupplier late = () -> System.nanoTime() - start > SEARCH_NANOS;
+        return remembered.thenCompose(known -> read(() -> search.newest(most + 1, before, filter, late))
                 .handle((written, failure) -> {
                     if (failure != null) {
                         LOG.warn("The history cannot be read: {}", failure.toString());
                     }
-                    return new JobList(
-                            failure == null ? newest(most, known.jobs(), written) : known.jobs(),
-                            known.setAside(),
-                            failure != null);
+                    return page(most, known, failure == null ? written : HistorySearch.Found.NOTHING, failure != null);
                 }));
+    }
+
+    /** Jobs in memory that are older than the searched part of the history belong to a later page. */
+    static JobList page(int most, JobList known, HistorySearch.Found written, boolean incomplete) {
+        List<JobStatus> jobs = newest(most + 1, known.jobs(), written.jobs()).stream()
+                .filter(job -> number(job) >= written.searchedTo())
+                .toList();
+        if (jobs.size() > most) {
+            return new JobList(
+                    jobs.subList(0, most),
+                    known.setAside(),
+                    incomplete,
+                    jobs.get(most - 1).job());
+        }
+        // Only the number of an id counts for the next page.
+        return new JobList(
+                jobs, known.setAside(), incomplete, written.searchedTo() > 1 ? "j0-" + written.searchedTo() : "");
     }
 
     /** Merges both lists, since a job may be in both for a moment. */

@@ -30,6 +30,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.FinishedJob;
+import io.rondo.jobmaster.server.core.JobAttempts;
 import io.rondo.jobmaster.server.core.JobCommand;
 import io.rondo.jobmaster.server.core.JobCore;
 import io.rondo.jobmaster.server.core.JobEffect;
@@ -66,6 +67,7 @@ public final class JobMaster implements AutoCloseable {
     private final StoreEffects storeEffects;
     private final JobHistory history;
     private final JobLookup lookup;
+    private final JobProfiles profiles;
     private final Address address;
     /**
      * The longest time for which a worker's poll waits. The worker sends nothing meanwhile, so this must be less than
@@ -91,7 +93,10 @@ public final class JobMaster implements AutoCloseable {
         parts.add(timer::shutdownNow);
         parts.add(storeWork);
         history = new JobHistory(store, coordination::level);
-        lookup = parts.add(new JobLookup(history));
+        HistorySearch search = new HistorySearch(history, new HistoryIndex(store));
+        lookup = parts.add(new JobLookup(history, search));
+        profiles =
+                parts.add(new JobProfiles(history, job -> await(new JobCommand.AskAttempts(job), JobAttempts.class)));
         RpcServices unchecked = services(coordination);
         RpcServices services = control.certificates().isEmpty()
                 ? unchecked
@@ -125,6 +130,7 @@ public final class JobMaster implements AutoCloseable {
                         this::run)));
         parts.add(new Housekeeping(
                 history,
+                search,
                 settings.history(),
                 new ArtifactCleanup(
                         store,
@@ -177,6 +183,8 @@ public final class JobMaster implements AutoCloseable {
                                 status -> status.version() > request.known(),
                                 request.millis()))
                 .on(ClientProtocol.LIST, (request, caller) -> list(request, caller))
+                .on(ClientProtocol.PROFILE, (request, caller) -> profiles.profile(request.job(), caller))
+                .on(ClientProtocol.ATTEMPTS, profiles::search)
                 .on(
                         ClientProtocol.SHOW,
                         (request, caller) -> lookup.details(
@@ -252,8 +260,8 @@ public final class JobMaster implements AutoCloseable {
                 : JobIds.number(request.before())
                         .orElseThrow(() -> RondoException.user(
                                 ErrorCode.NO_SUCH_JOB, request.before() + " is not the id of a job, such as j1-17."));
-        JobCommand remembered = new JobCommand.ListJobs(most, before);
-        return lookup.list(most, before, ask(caller, remembered, ClientProtocol.JobList.class));
+        JobCommand remembered = new JobCommand.ListJobs(most + 1, before, request.filter());
+        return lookup.list(most, before, request.filter(), ask(caller, remembered, ClientProtocol.JobList.class));
     }
 
     /** Skips the command if its caller is gone: a worker that has hung up would never learn of its assignments. */

@@ -4,6 +4,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcMethod;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The jobmaster's RPC methods for clients. */
@@ -39,12 +40,36 @@ public final class ClientProtocol {
     public static final RpcMethod<RemoveJob, WorkerProtocol.Acknowledged> REMOVE =
             new RpcMethod<>("jobmaster/remove", RemoveJob.class, WorkerProtocol.Acknowledged.class, CLIENTS);
 
+    /** Sums up the attempts of a job, running or finished. */
+    public static final RpcMethod<ShowJob, JobProfile> PROFILE =
+            new RpcMethod<>("jobmaster/profile", ShowJob.class, JobProfile.class, CLIENTS);
+
+    public static final RpcMethod<AttemptQuery, AttemptQuery.Page> ATTEMPTS =
+            new RpcMethod<>("jobmaster/attempts", AttemptQuery.class, AttemptQuery.Page.class, CLIENTS);
+
+    /** Calls a method that only reads, with a person's rights. Served only on a cluster with certificates. */
+    public static final RpcMethod<VisitorCall, VisitorReply> FOR_VISITOR =
+            new RpcMethod<>("jobmaster/for-visitor", VisitorCall.class, VisitorReply.class, Set.of(PeerRole.WEB));
+
+    /** The encoded request of a method, in the name of a person who has shown a certificate to the web server. */
+    public record VisitorCall(String user, String method, byte[] request) {}
+
+    public record VisitorReply(byte[] reply) {}
+
     public record Submitted(String job) {}
 
     public record WatchJob(String job, long known, long millis) {}
 
     /** @param before the id of a job, to list only jobs submitted before it; empty for the newest */
-    public record ListJobs(int most, String before) {}
+    public record ListJobs(int most, String before, JobFilter filter) {
+        public ListJobs {
+            filter = Objects.requireNonNullElse(filter, JobFilter.ALL);
+        }
+
+        public ListJobs(int most, String before) {
+            this(most, before, JobFilter.ALL);
+        }
+    }
 
     public record ShowJob(String job) {}
 
@@ -61,8 +86,14 @@ public final class ClientProtocol {
      * @param jobs the newest first
      * @param setAside jobs with records that the master cannot apply; they stay until a person removes them
      * @param incomplete whether finished jobs are missing, since the store cannot be read
+     * @param next the value of {@code before} with which the list goes on; empty at its end. A search that takes long
+     *     ends early, with fewer jobs than were asked for.
      */
-    public record JobList(List<JobStatus> jobs, List<SetAsideJob> setAside, boolean incomplete) {}
+    public record JobList(List<JobStatus> jobs, List<SetAsideJob> setAside, boolean incomplete, String next) {
+        public JobList {
+            next = Objects.requireNonNullElse(next, "");
+        }
+    }
 
     /** {@code name} and {@code user} are empty if they are not known; {@code cause} says why the job was set aside. */
     public record SetAsideJob(String job, String name, String user, String cause) {}
@@ -77,6 +108,7 @@ public final class ClientProtocol {
      * @param failures failures for which the worker may be at fault
      * @param suspicion the same number with less weight for older failures
      * @param isolating whether each job runs as a system user of its own
+     * @param health null if the worker is of an earlier version
      */
     public record WorkerInfo(
             String worker,
@@ -88,7 +120,8 @@ public final class ClientProtocol {
             int failures,
             double suspicion,
             WorkerState state,
-            boolean isolating) {}
+            boolean isolating,
+            WorkerHealth health) {}
 
     /** Which work a worker gets. */
     public enum WorkerState {
@@ -158,6 +191,11 @@ public final class ClientProtocol {
             this(
                     job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters,
                     List.of());
+        }
+
+        /** The milliseconds from the submission to the job's end, or to {@code now} if it is not over. */
+        public long millis(long now) {
+            return Math.max(0, (state.isFinal() ? finished : now) - submitted);
         }
 
         /** The form for lists: the stages of a thousand jobs may not fit into a message. */

@@ -49,6 +49,7 @@ public final class WorkerProtocol {
      * @param held the map outputs that are here; only when registering
      * @param leaving whether the worker wants to stop and is to be drained
      * @param isolating whether each job runs as a system user of its own
+     * @param health null if it is not known
      */
     public record Poll(
             String worker,
@@ -61,7 +62,24 @@ public final class WorkerProtocol {
             List<String> jobs,
             List<HeldOutputs> held,
             boolean leaving,
-            boolean isolating) {}
+            boolean isolating,
+            WorkerHealth health) {
+        /** A poll that tells nothing of the machine. */
+        public Poll(
+                String worker,
+                String host,
+                String bulk,
+                long sequence,
+                boolean registering,
+                int slots,
+                List<AttemptId> running,
+                List<String> jobs,
+                List<HeldOutputs> held,
+                boolean leaving,
+                boolean isolating) {
+            this(worker, host, bulk, sequence, registering, slots, running, jobs, held, leaving, isolating, null);
+        }
+    }
 
     public record Reports(String worker, List<Report> reports) {}
 

@@ -13,6 +13,7 @@ import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
  * @param ended the same for its end; 0 before
  * @param message why it ended; empty if it runs or has succeeded
  * @param kind the kind of its failure; null if there is none
+ * @param origin the worker on which it ran if another holds its output now; else null
  */
 record Attempt(
         AttemptId id,
@@ -22,7 +23,8 @@ record Attempt(
         State state,
         long ended,
         String message,
-        ErrorKind kind) {
+        ErrorKind kind,
+        String origin) {
 
     Attempt {
         message = message == null || message.isEmpty() ? "" : message; // a decoded one is an object of its own
@@ -48,7 +50,7 @@ record Attempt(
     }
 
     static Attempt assigned(AttemptId id, String worker, long sequence, long time) {
-        return new Attempt(id, worker, sequence, time, State.RUNNING, 0, "", null);
+        return new Attempt(id, worker, sequence, time, State.RUNNING, 0, "", null, null);
     }
 
     boolean running() {
@@ -64,19 +66,23 @@ record Attempt(
     }
 
     Attempt succeeded(long time) {
-        return new Attempt(id, worker, sequence, started, State.SUCCEEDED, time, "", null);
+        return new Attempt(id, worker, sequence, started, State.SUCCEEDED, time, "", null, null);
     }
 
     Attempt ended(AttemptEnd end, String why, ErrorKind failure, long time) {
-        return new Attempt(id, worker, sequence, started, State.after(end), time, why, failure);
+        return new Attempt(id, worker, sequence, started, State.after(end), time, why, failure, null);
     }
 
     Attempt outputLost(String why) {
-        return new Attempt(id, worker, sequence, started, State.OUTPUT_LOST, ended, why, kind);
+        return new Attempt(id, worker, sequence, started, State.OUTPUT_LOST, ended, why, kind, origin);
     }
 
     /** Another worker holds the output from now on. */
     Attempt heldBy(String holder, long since) {
-        return new Attempt(id, holder, since, started, state, ended, message, kind);
+        return new Attempt(id, holder, since, started, state, ended, message, kind, ranOn());
+    }
+
+    String ranOn() {
+        return origin == null ? worker : origin;
     }
 }

@@ -35,6 +35,8 @@ final class CommandRules {
             report.reports().reports().forEach(CommandRules::check);
         } else if (command instanceof JobCommand.Drain drain) {
             checkName(drain.worker(), "the worker");
+        } else if (command instanceof JobCommand.ListJobs list) {
+            require(list.filter() != null, "the filter is missing");
         } else if (command instanceof JobCommand.LocateMaps locate) {
             require(locate.located() != null, "the set of known maps is missing");
         }

@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
@@ -78,13 +79,16 @@ public sealed interface JobCommand {
     record Watch(String job) implements JobCommand {}
 
     /** Lists the newest jobs with a lower number than {@code before}. */
-    record ListJobs(int most, long before) implements JobCommand {
+    record ListJobs(int most, long before, JobFilter filter) implements JobCommand {
         public ListJobs(int most) {
-            this(most, Long.MAX_VALUE);
+            this(most, Long.MAX_VALUE, JobFilter.ALL);
         }
     }
 
     record Show(String job) implements JobCommand {}
+
+    /** Asks for the {@link JobAttempts} of a job. */
+    record AskAttempts(String job) implements JobCommand {}
 
     record Describe(String job) implements JobCommand {}
 

@@ -113,7 +113,10 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                 .on(JobCommand.Watch.class, (ask, now) -> CommandResult.reply(queries.status(queries.job(ask.job()))))
                 .on(
                         JobCommand.ListJobs.class,
-                        (ask, now) -> CommandResult.reply(queries.list(ask.most(), ask.before())))
+                        (ask, now) -> CommandResult.reply(queries.list(ask.most(), ask.before(), ask.filter())))
+                .on(
+                        JobCommand.AskAttempts.class,
+                        (ask, now) -> CommandResult.reply(queries.attempts(queries.job(ask.job()), now)))
                 .on(JobCommand.Show.class, (ask, now) -> CommandResult.reply(queries.details(queries.job(ask.job()))))
                 .on(
                         JobCommand.Describe.class,

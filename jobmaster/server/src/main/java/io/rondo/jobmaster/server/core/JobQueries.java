@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
+import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
@@ -101,11 +102,15 @@ final class JobQueries {
     }
 
     /** The newest jobs with a lower number than {@code before}. */
-    JobList list(int most, long before) {
+    JobList list(int most, long before, JobFilter filter) {
         int shown = Math.max(1, Math.min(most, MAX_JOBS));
         return new JobList(
                 Stream.concat(state.active().stream(), state.over().stream())
                         .filter(job -> job.number() < before)
+                        .filter(job -> filter.matches(
+                                job.submission().user(),
+                                job.state(),
+                                job.submission().name()))
                         .sorted(Comparator.comparingLong(Job::number).reversed())
                         .limit(shown)
                         .map(job -> status(job).withoutStages())
@@ -114,7 +119,8 @@ final class JobQueries {
                         .limit(shown)
                         .map(SetAsideEntry::shown)
                         .toList(),
-                false);
+                false,
+                "");
     }
 
     WorkerList workers(long now) {
@@ -147,7 +153,12 @@ final class JobQueries {
                 state.suspicions().failures(id),
                 state.suspicions().of(id, now),
                 given,
-                worker.isolating());
+                worker.isolating(),
+                worker.health());
+    }
+
+    JobAttempts attempts(Job job, long now) {
+        return JobAttempts.of(status(job), job, live.running(job), now);
     }
 
     JobDetails details(Job job) {

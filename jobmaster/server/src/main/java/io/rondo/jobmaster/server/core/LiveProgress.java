@@ -59,7 +59,7 @@ final class LiveProgress {
     }
 
     /** Leaves out attempts that ended without a report, since their worker was lost or another attempt was chosen. */
-    private Map<AttemptId, Report.Progress> running(Job job) {
+    Map<AttemptId, Report.Progress> running(Job job) {
         Map<AttemptId, Report.Progress> reported = new HashMap<>(byJob.getOrDefault(job.id(), Map.of()));
         reported.keySet().removeIf(id -> !runs(job, id));
         return reported;

@@ -57,7 +57,13 @@ final class PollHandler {
             return CommandResult.reply(Work.none(epoch, true));
         }
         Workers.Worker worker = new Workers.Worker(
-                poll.worker(), poll.host(), poll.bulk(), poll.slots(), Set.copyOf(poll.running()), poll.isolating());
+                poll.worker(),
+                poll.host(),
+                poll.bulk(),
+                poll.slots(),
+                Set.copyOf(poll.running()),
+                poll.isolating(),
+                poll.health());
         workers.registered(worker);
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));

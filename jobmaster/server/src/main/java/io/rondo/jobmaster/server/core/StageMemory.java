@@ -23,7 +23,7 @@ record StageMemory(long bytes, Map<List<String>, List<String>> shared, int chara
 
     // The sizes of objects with compressed references.
     private static final int TASK_BYTES = 128;
-    private static final int ATTEMPT_BYTES = 88;
+    private static final int ATTEMPT_BYTES = 96;
     private static final int DIGEST_BYTES = 16;
     private static final int MANIFEST_BYTES = 64;
 

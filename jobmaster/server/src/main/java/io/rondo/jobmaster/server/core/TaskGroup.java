@@ -46,7 +46,8 @@ record TaskGroup(String job, @Unsigned int stage, List<String> workers, List<Nam
             Attempt.State state,
             long ended,
             String message,
-            ErrorKind kind) {}
+            ErrorKind kind,
+            String origin) {}
 
     /** Adds these tasks to a stage. */
     StageTasks addTo(StageTasks all) {
@@ -87,7 +88,8 @@ record TaskGroup(String job, @Unsigned int stage, List<String> workers, List<Nam
                 saved.state(),
                 saved.ended(),
                 saved.message(),
-                saved.kind());
+                saved.kind(),
+                saved.origin());
     }
 
     /** Collects tasks into groups of limited size. */
@@ -143,7 +145,8 @@ record TaskGroup(String job, @Unsigned int stage, List<String> workers, List<Nam
                     attempt.state(),
                     attempt.ended(),
                     attempt.message(),
-                    attempt.kind());
+                    attempt.kind(),
+                    attempt.origin());
         }
 
         private int numberOf(String worker) {

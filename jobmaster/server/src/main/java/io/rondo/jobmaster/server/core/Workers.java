@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +33,14 @@ final class Workers {
     private int hosts;
 
     /** A worker as it last polled. */
-    record Worker(String id, String host, String bulk, int slots, Set<AttemptId> running, boolean isolating) {}
+    record Worker(
+            String id,
+            String host,
+            String bulk,
+            int slots,
+            Set<AttemptId> running,
+            boolean isolating,
+            WorkerHealth health) {}
 
     /** How often an output could not be fetched, and which reduce reported that last, and when. */
     private record FetchFailures(int count, AttemptId last, long at) {}

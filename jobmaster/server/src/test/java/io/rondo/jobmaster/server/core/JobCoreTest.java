@@ -19,6 +19,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
@@ -518,6 +519,13 @@ class JobCoreTest {
                 1, driver.work("v", 2, false, List.of(reduce), List.of()).take().size());
         driver.report("v", new Report.MapOutputAccepted(map(job, 1, 0), "w", 2));
         assertEquals(List.of("v", "v"), holders(job));
+        JobAttempts attempts = (JobAttempts) driver.send(new JobCommand.AskAttempts(job));
+        assertEquals(
+                List.of("w", "w", "v"),
+                attempts.profile().timeline().attempts().stream()
+                        .map(AttemptRun::worker)
+                        .toList(),
+                "attempts are shown where they ran");
         assertEquals(WorkerState.DRAINING, worker("w").state(), "the reduce may still know w as the holder");
         driver.report("v", new Report.FetchFailed(reduce, map(job, 1, 0), "gone", true, "w"));
         assertEquals(2, driver.status(job).maps().done(), "a failed fetch from w does not concern v");

@@ -1,0 +1,156 @@
+package io.rondo.jobmaster.client.profile;
+
+import static io.rondo.base.text.Quantities.count;
+import static io.rondo.base.text.Quantities.duration;
+import static io.rondo.base.text.Quantities.percent;
+
+import io.rondo.jobmaster.client.profile.Finding.Cause;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.JobProfile;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.Timeline;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Why a job took as long as it did, and what to change.
+ *
+ * @param summary where the time went, in sentences
+ * @param findings the costliest first; empty for a healthy job
+ */
+public record Diagnosis(String summary, List<Finding> findings) {
+    /** Starting a process can take so long, so less is not worth a finding. */
+    private static final long MIN_MILLIS = 2_000;
+
+    /** The part of the job's time that a cause must account for. */
+    private static final double MIN_SHARE = 0.15;
+
+    /** Shorter tasks queue at their workers, so their number says nothing about slots. */
+    private static final long SLOT_FILLING_MILLIS = 200;
+
+    /** Explains a finished job, or a running one so far. */
+    public static Diagnosis of(JobProfile job) {
+        List<Finding> all = new ArrayList<>(List.of(waiting(job)));
+        commit(job).ifPresent(all::add);
+        for (int i = 0; i < job.stages().size(); i++) {
+            all.addAll(new StageDiagnosis(
+                            job.stages().get(i),
+                            job.submission().stages().get(i).tasks(),
+                            job.timeline().peak())
+                    .findings());
+        }
+        return new Diagnosis(
+                summary(job),
+                all.stream()
+                        .collect(Collectors.groupingBy(Finding::cause, TreeMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(same -> merged(same, job.millis()))
+                        .filter(finding -> finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
+                        .sorted(Comparator.comparingLong(Finding::millis).reversed())
+                        .toList());
+    }
+
+    /** A cause may cost little in each of many stages. Its worst stage serves as the evidence. */
+    private static Finding merged(List<Finding> same, long jobMillis) {
+        Finding worst = Collections.max(same, Comparator.comparingLong(Finding::millis));
+        return new Finding(
+                worst.cause(),
+                Math.min(jobMillis, same.stream().mapToLong(Finding::millis).sum()),
+                worst.evidence()
+                        + (same.size() == 1
+                                ? ""
+                                : " This cause also shows in " + count(same.size() - 1L, "other stage") + "."),
+                worst.advice(),
+                worst.stage());
+    }
+
+    private static boolean showsSlots(JobProfile job) {
+        return job.stages().stream()
+                .allMatch(stage -> StageKind.of(stage.number()) != StageKind.MAP
+                        || stage.finished() < 2
+                        || WorkKind.total(stage) / stage.finished() >= SLOT_FILLING_MILLIS);
+    }
+
+    /** Tasks that only wait for others of their own job are no finding: each large job has them. */
+    private static Finding waiting(JobProfile job) {
+        Timeline timeline = job.timeline();
+        double interval = (double) job.millis() / Timeline.INTERVALS;
+        double peak = showsSlots(job) ? timeline.peak() : 0;
+        double without = 0;
+        double withFew = 0;
+        double lost = 0;
+        for (int i = 0; i < Timeline.INTERVALS; i++) {
+            double running = timeline.running().get(i);
+            double waiting = timeline.waiting().get(i);
+            if (running == 0) {
+                without += interval * Math.min(1, waiting);
+            } else if (waiting >= 1 && running <= peak / 2) {
+                withFew += interval;
+                lost += interval * (1 - running / Math.min(peak, running + waiting));
+            }
+        }
+        List<String> evidence = new ArrayList<>();
+        if (without >= lost / 10) {
+            evidence.add("For " + duration(Math.round(without)) + " the job had tasks to run, and none of them ran.");
+        }
+        if (lost > without / 10) {
+            evidence.add("For " + duration(Math.round(withFew)) + " tasks waited while the job had at most half of the "
+                    + count(Math.round(peak), "slot") + " that it had at best.");
+        }
+        return new Finding(
+                Cause.WAITING_FOR_SLOTS,
+                Math.round(without + lost),
+                String.join(" ", evidence),
+                "Look at what else ran then, and whether workers were there. Add workers, or give the job's queue a larger share or limit with bin/jobs queue.",
+                "");
+    }
+
+    private static Optional<Finding> commit(JobProfile job) {
+        if (!Set.of(JobState.PREPARING, JobState.COMMITTING, JobState.SUCCEEDED)
+                .contains(job.status().state())) {
+            return Optional.empty();
+        }
+        long start = job.status().submitted();
+        long millis = start
+                + job.millis()
+                - job.stages().stream().mapToLong(StageProfile::ended).reduce(start, Math::max);
+        return Optional.of(new Finding(
+                Cause.SLOW_COMMIT,
+                millis,
+                "Committing the outputs took " + duration(millis) + " after the last task.",
+                "Write fewer files, and check the store or database that the outputs go to.",
+                ""));
+    }
+
+    private static String summary(JobProfile job) {
+        StageProfile longest = Collections.max(job.stages(), Comparator.comparingLong(StageProfile::span));
+        if (longest.ended() == 0) {
+            return "No task has run.";
+        }
+        StringBuilder text = new StringBuilder("The longest stage is " + longest.name() + ", with "
+                + duration(longest.span()) + " of the job's " + duration(job.millis()) + ".");
+        WorkKind most =
+                Collections.max(List.of(WorkKind.values()), Comparator.comparingLong(kind -> kind.millis(longest)));
+        if (most.share(longest) >= 0.25) {
+            text.append(" Its finished tasks spent " + percent(most.share(longest)) + " of their time on "
+                    + most.label() + ".");
+        }
+        double queued = (double) job.timeline().waiting().stream()
+                        .filter(tasks -> tasks >= 1)
+                        .count()
+                / Timeline.INTERVALS;
+        if (queued >= 0.5 && job.millis() >= MIN_MILLIS && showsSlots(job)) {
+            text.append(" The job had up to " + count(Math.round(job.timeline().peak()), "slot")
+                    + ", and could have used more for " + percent(queued) + " of its time.");
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,230 @@
+package io.rondo.jobmaster.client.profile;
+
+import static io.rondo.base.text.Quantities.bytes;
+import static io.rondo.base.text.Quantities.count;
+import static io.rondo.base.text.Quantities.decimal;
+import static io.rondo.base.text.Quantities.duration;
+import static io.rondo.base.text.Quantities.percent;
+
+import io.rondo.jobmaster.client.profile.Finding.Cause;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
+import io.rondo.jobmaster.client.protocol.StageProfile.Spread;
+import io.rondo.jobmaster.client.protocol.StageProfile.WorkerPace;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules that find what slowed one stage down. {@link Diagnosis} drops the findings that cost little.
+ *
+ * @param tasks all tasks of the stage
+ * @param slots the most attempts that the job ran at once
+ */
+record StageDiagnosis(StageProfile stage, int tasks, double slots) {
+    private static final double SLOW_WORKER_FACTOR = 2;
+
+    /** Smaller differences between workers come from polls and reports. */
+    private static final long MIN_DELAY_MILLIS = 200;
+
+    /** A task stands out with so many times the mean of the others. */
+    private static final double OUTLIER_FACTOR = 3;
+
+    /** The first task of a process may take so much longer than later ones. */
+    private static final long WARM_UP_MILLIS = 5_000;
+
+    private static final int MANY_FILES = 100;
+    private static final long SMALL_FILE_BYTES = 256 << 10;
+    private static final int MANY_TASKS = 500;
+    private static final long TINY_TASK_MILLIS = 20;
+
+    /** Where two rules would explain the same time, only the more specific one speaks. */
+    List<Finding> findings() {
+        return Stream.of(
+                        slowWorker(),
+                        onlyPartition().or(this::outlier),
+                        smallFiles().or(this::tinyTasks),
+                        spilling(),
+                        waste())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Finding> found(Cause cause, double millis, String evidence, String advice) {
+        return millis < 1
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(cause, Math.min(stage.span(), Math.round(millis)), evidence, advice, stage.name()));
+    }
+
+    private double parallelism() {
+        return Math.max(1, Math.min(tasks, slots));
+    }
+
+    private boolean readsPartitions() {
+        return StageKind.of(stage.number()) == StageKind.REDUCE;
+    }
+
+    private Optional<WorkerPace> slowPace() {
+        return stage.slowest()
+                .filter(pace -> pace.slowdown() >= SLOW_WORKER_FACTOR
+                        && pace.medianMillis() - pace.expectedMillis() >= MIN_DELAY_MILLIS);
+    }
+
+    private Optional<Finding> slowWorker() {
+        return slowPace()
+                .flatMap(pace -> found(
+                        Cause.SLOW_WORKER,
+                        Math.max(
+                                pace.busyMillis() * (1 - 1 / pace.slowdown()) / parallelism(),
+                                (double) pace.medianMillis() - pace.expectedMillis()),
+                        "In stage " + stage.name() + ", " + pace.worker() + " took " + decimal(pace.slowdown())
+                                + " times as long as other workers for as much input: typically "
+                                + duration(pace.medianMillis()) + " instead of " + duration(pace.expectedMillis())
+                                + ", over " + count(pace.attempts(), "attempt") + ".",
+                        "Check the load and the disks of its machine. Until it is mended, take it out with bin/jobs drain "
+                                + pace.worker() + "."));
+    }
+
+    private Optional<Finding> onlyPartition() {
+        if (tasks != 1
+                || !readsPartitions()
+                || slots < 2
+                || stage.records().sum() < slots
+                || WorkKind.FETCHING.share(stage) > 0.5
+                || WorkKind.total(stage) < WARM_UP_MILLIS) {
+            return Optional.empty();
+        }
+        return found(
+                Cause.LARGE_PARTITION,
+                stage.millis().sum() * (1 - 1 / slots),
+                "Stage " + stage.name() + " has one partition, so one task read all "
+                        + input(stage.records().sum(), stage.bytes().sum()) + ", in "
+                        + duration(stage.millis().sum()) + ".",
+                "If there are several keys, use more partitions: in the program, or with rondo.reducers.");
+    }
+
+    private Optional<Finding> outlier() {
+        return stage.longest()
+                .filter(task -> others(task) > 0 && 2 * stage.finished() >= tasks)
+                .flatMap(this::outlier);
+    }
+
+    private Optional<Finding> outlier(LongestTask task) {
+        long usualMillis = meanOfOthers(task, stage.millis(), task.millis());
+        long usualBytes = meanOfOthers(task, stage.bytes(), task.bytes());
+        long usualRecords = meanOfOthers(task, stage.records(), task.records());
+        double ifEven = (task.millis() + usualMillis * (tasks - 1.0)) / parallelism();
+        double cost = Math.min((double) task.millis() - usualMillis, stage.span() - ifEven);
+        String evidence = "Task " + task.attempt().task() + " of stage " + stage.name() + " read "
+                + input(task.records(), task.bytes()) + " in " + duration(task.millis())
+                + (task.running() ? " so far" : "") + ". The others read " + input(usualRecords, usualBytes) + " in "
+                + duration(usualMillis) + " on average.";
+        boolean large = task.bytes() > OUTLIER_FACTOR * usualBytes || task.records() > OUTLIER_FACTOR * usualRecords;
+        if (large && readsPartitions()) {
+            return found(
+                    Cause.LARGE_PARTITION,
+                    cost,
+                    evidence,
+                    "Look for a very frequent key, such as an empty one: more reducers do not split it. Fold its values before the shuffle, filter it out, or spread it over several keys. Check the partitioner if the program has its own.");
+        }
+        if (large) {
+            return found(
+                    Cause.LARGE_SPLIT,
+                    cost,
+                    evidence,
+                    "Lower rondo.split-size. A file that cannot be split, such as one of gzip, must be stored in parts or with another compression.");
+        }
+        boolean explained =
+                slowPace().filter(pace -> pace.worker().equals(task.worker())).isPresent();
+        return explained || task.millis() < OUTLIER_FACTOR * usualMillis + WARM_UP_MILLIS
+                ? Optional.empty()
+                : found(
+                        Cause.SLOW_TASK,
+                        cost,
+                        evidence,
+                        "Read the log of " + task.attempt().name() + ": some records may be costly, or " + task.worker()
+                                + " may have been busy.");
+    }
+
+    private int others(LongestTask task) {
+        return stage.finished() - (task.running() ? 0 : 1);
+    }
+
+    private long meanOfOthers(LongestTask task, Spread spread, long own) {
+        return (spread.sum() - (task.running() ? 0 : own)) / others(task);
+    }
+
+    private static String input(long records, long bytes) {
+        return count(records, "record") + (bytes == 0 ? "" : " (" + bytes(bytes) + ")");
+    }
+
+    private boolean hasTinyTasks() {
+        return stage.finished() >= MANY_TASKS && WorkKind.total(stage) / stage.finished() < TINY_TASK_MILLIS;
+    }
+
+    private Optional<Finding> smallFiles() {
+        long files = stage.counter(AttemptRun.INPUT_FILES);
+        if (files < MANY_FILES || stage.bytes().sum() / files > SMALL_FILE_BYTES) {
+            return Optional.empty();
+        }
+        String evidence = "Stage " + stage.name() + " read " + count(files, "file") + " of "
+                + bytes(stage.bytes().sum() / files) + " on average";
+        String advice = "Merge the input into files of 64 MiB or more, best where it is written.";
+        double reading = WorkKind.READING.share(stage);
+        return hasTinyTasks()
+                ? found(
+                        Cause.SMALL_FILES,
+                        (double) stage.span(),
+                        evidence + ", in " + count(stage.finished(), "task") + ".",
+                        advice + " A larger rondo.split-size gives each task more files.")
+                : found(
+                        Cause.SMALL_FILES,
+                        stage.span() * reading,
+                        evidence + ". Opening and reading them took " + percent(reading) + " of its tasks' time.",
+                        advice);
+    }
+
+    private Optional<Finding> tinyTasks() {
+        return !hasTinyTasks()
+                ? Optional.empty()
+                : found(
+                        Cause.TINY_TASKS,
+                        (double) stage.span(),
+                        "Stage " + stage.name() + " ran " + count(stage.finished(), "task")
+                                + " that worked for less than " + duration(TINY_TASK_MILLIS)
+                                + " on average. Each had to be assigned, started and recorded.",
+                        readsPartitions()
+                                ? "Use fewer partitions: in the program, or with rondo.reducers."
+                                : "Use fewer tasks: raise rondo.split-size, or have the source make fewer splits.");
+    }
+
+    private Optional<Finding> spilling() {
+        long spilled = stage.counter(AttemptRun.SPILLED_BYTES);
+        long sorted = readsPartitions() ? stage.bytes().sum() : stage.counter("rondo.map-output-bytes");
+        if (spilled <= sorted / 2) {
+            return Optional.empty(); // most of the merging was in memory
+        }
+        double share = WorkKind.SPILLING.share(stage) + WorkKind.MERGING.share(stage);
+        return found(
+                Cause.SPILLING,
+                stage.span() * share,
+                "Stage " + stage.name() + " had too little memory, and wrote " + bytes(spilled) + " to disk in "
+                        + count(stage.counter(AttemptRun.SPILLS), "spill") + ". Spilling and merging took "
+                        + percent(share) + " of its tasks' time.",
+                "Give tasks more memory with the workers' rondo.worker-memory and rondo.task-heap, or less data with "
+                        + (readsPartitions() ? "more partitions" : "a smaller rondo.split-size")
+                        + ". Filter or fold records before the shuffle.");
+    }
+
+    private Optional<Finding> waste() {
+        return found(
+                Cause.WASTED_ATTEMPTS,
+                stage.wastedMillis() / Math.max(1, Math.min(stage.wasted(), parallelism())),
+                "In stage " + stage.name() + ", " + duration(stage.wastedMillis()) + " of work went into "
+                        + count(stage.wasted(), "attempt") + " that failed or got lost.",
+                "Read their messages and logs, and check the workers on which they ran.");
+    }
+}

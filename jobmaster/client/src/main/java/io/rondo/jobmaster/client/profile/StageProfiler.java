@@ -1,0 +1,148 @@
+package io.rondo.jobmaster.client.profile;
+
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
+import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
+import io.rondo.plan.CounterNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sums up the tasks of one stage. */
+final class StageProfiler {
+    /** The time of what has not happened yet. */
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** A job's own code can report counters of any name. */
+    private static final int MAX_COUNTERS = 40;
+
+    private final int number;
+    private final int tasks;
+    private final long ready;
+    private final SpreadBuilder millis;
+    private final SpreadBuilder bytes;
+    private final SpreadBuilder records;
+    private final WorkerPaces paces = new WorkerPaces();
+    private final Map<String, Long> counters = new HashMap<>();
+    private long started = NEVER;
+    private long ended;
+    private long lastResult;
+    private int tried;
+    private int finished;
+    private int wasted;
+    private long wastedMillis;
+    private LongestTask longest;
+
+    /** @param ready when the stage's inputs were complete */
+    StageProfiler(int number, int tasks, long ready) {
+        this.number = number;
+        this.tasks = tasks;
+        this.ready = ready;
+        this.millis = new SpreadBuilder(tasks);
+        this.bytes = new SpreadBuilder(tasks);
+        this.records = new SpreadBuilder(tasks);
+    }
+
+    int number() {
+        return number;
+    }
+
+    long ready() {
+        return ready;
+    }
+
+    int untried() {
+        return tasks - tried;
+    }
+
+    /** When all tasks had finished for the first time. */
+    long completed() {
+        return finished < tasks ? NEVER : tasks == 0 ? 0 : lastResult;
+    }
+
+    void add(List<AttemptRun> task) {
+        tried++;
+        AttemptRun result = null;
+        for (AttemptRun attempt : task) {
+            if (attempt.ended() >= ready) {
+                started = Math.min(started, Math.max(ready, attempt.started()));
+                ended = Math.max(ended, attempt.ended());
+            }
+            if (attempt.outcome().finished()) {
+                if (result == null) {
+                    lastResult = Math.max(lastResult, attempt.ended());
+                } else {
+                    waste(result);
+                }
+                result = attempt;
+            } else if (attempt.outcome() == Outcome.RUNNING) {
+                offerAsLongest(attempt);
+            } else if (attempt.outcome() != Outcome.CANCELLED) {
+                waste(attempt);
+            }
+        }
+        if (result != null) {
+            addResult(result, task);
+        }
+    }
+
+    private void addResult(AttemptRun result, List<AttemptRun> task) {
+        finished++;
+        millis.add(result.id().task(), working(result));
+        bytes.add(result.id().task(), result.inputBytes());
+        records.add(result.id().task(), result.inputRecords());
+        offerAsLongest(result);
+        result.counters().forEach((name, value) -> {
+            if (!CounterNames.isProgram(name) && (counters.size() < MAX_COUNTERS || counters.containsKey(name))) {
+                counters.merge(name, value, Long::sum);
+            }
+        });
+        paces.add(result.worker(), working(result), result, false);
+        for (AttemptRun other : task) {
+            if (other.outcome() == Outcome.CANCELLED
+                    && other.started() < result.started()
+                    && other.ended() >= result.ended()) {
+                paces.add(other.worker(), working(other), result, working(other) >= 2 * working(result));
+            }
+        }
+    }
+
+    private void waste(AttemptRun attempt) {
+        wasted++;
+        wastedMillis += working(attempt);
+    }
+
+    private void offerAsLongest(AttemptRun attempt) {
+        if (working(attempt) > (longest == null ? 0 : longest.millis())) {
+            longest = new LongestTask(
+                    attempt.id(),
+                    attempt.worker(),
+                    attempt.outcome() == Outcome.RUNNING,
+                    working(attempt),
+                    attempt.inputBytes(),
+                    attempt.inputRecords());
+        }
+    }
+
+    private long working(AttemptRun attempt) {
+        return Math.max(0, attempt.ended() - Math.max(ready, attempt.started()));
+    }
+
+    StageProfile profile() {
+        return new StageProfile(
+                number,
+                Math.min(started, ended),
+                ended,
+                finished,
+                millis.build(),
+                bytes.build(),
+                records.build(),
+                counters,
+                Optional.ofNullable(longest),
+                paces.slowest(),
+                wasted,
+                wastedMillis);
+    }
+}

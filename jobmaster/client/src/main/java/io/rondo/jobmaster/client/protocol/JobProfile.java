@@ -1,0 +1,20 @@
+package io.rondo.jobmaster.client.protocol;
+
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where a job's time went. Its size does not grow with the number of tasks.
+ *
+ * @param millis from the submission to the job's end, or until now
+ * @param stages in the order of the submission
+ * @param firstFailure the attempt that failed first, even if its task succeeded later
+ */
+public record JobProfile(
+        JobStatus status,
+        JobSubmission submission,
+        long millis,
+        List<StageProfile> stages,
+        Timeline timeline,
+        Optional<AttemptRun> firstFailure) {}

@@ -1,0 +1,240 @@
+package io.rondo.jobmaster.client.profile;
+
+import static io.rondo.jobmaster.client.profile.PlayedJob.MAP;
+import static io.rondo.jobmaster.client.profile.PlayedJob.REDUCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.jobmaster.client.profile.Finding.Cause;
+import io.rondo.jobmaster.client.profile.PlayedJob.Cost;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+
+/** Each planted reason is found alone, and what only resembles it is not. */
+class DiagnosisTest {
+    private static final long SPLIT = 64 << 20;
+    private static final Cost USUAL = new Cost(5_000, SPLIT);
+
+    private static List<Cause> causes(PlayedJob job, JobState state) {
+        return Diagnosis.of(job.profile(state)).findings().stream()
+                .map(Finding::cause)
+                .toList();
+    }
+
+    private static void assertHealthy(PlayedJob job) {
+        assertEquals(List.of(), causes(job, JobState.SUCCEEDED));
+    }
+
+    private static void assertOnly(Cause cause, String evidence, PlayedJob job) {
+        assertEquals(List.of(cause), causes(job, JobState.SUCCEEDED));
+        String said =
+                Diagnosis.of(job.profile(JobState.SUCCEEDED)).findings().get(0).evidence();
+        assertTrue(said.contains(evidence), said);
+    }
+
+    private static PlayedJob maps(int tasks, Cost cost) {
+        return new PlayedJob(tasks, 0).run(MAP, 4, (task, worker) -> cost);
+    }
+
+    private static PlayedJob afterMaps(int reduces) {
+        return new PlayedJob(4, reduces).run(MAP, 4, (task, worker) -> USUAL);
+    }
+
+    @Test
+    void healthyJobsOfAnyShapeHaveNoFinding() {
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
+        System.out.println("seed " + seed);
+        Random random = new Random(seed);
+        for (int i = 0; i < Integer.getInteger("rondo.jobs", 500); i++) {
+            int workers = random.nextInt(1, 20);
+            long typical = 100L << random.nextInt(12);
+            BiFunction<Integer, Integer, Cost> noisy = (task, worker) -> new Cost(
+                    Math.round(typical * random.nextDouble(0.75, 1.25)) + (task < workers ? 700 : 0),
+                    Math.round(SPLIT * random.nextDouble(0.8, 1.2)));
+            assertHealthy(new PlayedJob(random.nextInt(1, 200), random.nextInt(2, 30))
+                    .pause(100)
+                    .run(MAP, workers, noisy)
+                    .pause(50)
+                    .run(REDUCE, workers, noisy)
+                    .pause(200));
+        }
+    }
+
+    @Test
+    void aSlowWorkerIsNamed() {
+        assertOnly(
+                Cause.SLOW_WORKER,
+                "worker-2 took 5 times as long",
+                new PlayedJob(40, 0).run(MAP, 4, (task, worker) -> worker == 2 ? new Cost(25_000, SPLIT) : USUAL));
+    }
+
+    @Test
+    void aWorkerWhoseOnlyAttemptWasOvertakenIsSlow() {
+        assertOnly(
+                Cause.SLOW_WORKER,
+                "worker-1",
+                new PlayedJob(2, 0)
+                        .attempt(MAP, 0, 0, Outcome.SUCCEEDED, 0, USUAL)
+                        .attempt(MAP, 1, 1, Outcome.CANCELLED, 0, new Cost(15_000, 0))
+                        .attempt(MAP, 1, 0, Outcome.SUCCEEDED, 10_000, USUAL));
+    }
+
+    @Test
+    void aWorkerWithLargerTasksIsNotSlow() {
+        assertHealthy(new PlayedJob(200, 0)
+                .run(MAP, 4, (task, worker) -> worker == 2 ? new Cost(25_000, 5 * SPLIT) : USUAL));
+    }
+
+    @Test
+    void aLargePartitionIsNotBlamedOnItsWorker() {
+        assertOnly(
+                Cause.LARGE_PARTITION,
+                "Task 5 of stage reduce",
+                afterMaps(8).run(REDUCE, 4, (task, worker) -> task == 5 ? new Cost(50_000, 10 * SPLIT) : USUAL));
+    }
+
+    @Test
+    void aLargePartitionIsFoundWhileItRuns() {
+        PlayedJob job = afterMaps(2)
+                .attempt(REDUCE, 0, 0, Outcome.SUCCEEDED, 5_000, USUAL)
+                .attempt(REDUCE, 1, 1, Outcome.RUNNING, 5_000, new Cost(30_000, 6 * SPLIT));
+        assertEquals(List.of(Cause.LARGE_PARTITION), causes(job, JobState.RUNNING));
+    }
+
+    @Test
+    void aSinglePartitionMattersOnlyIfItTakesLong() {
+        assertOnly(
+                Cause.LARGE_PARTITION,
+                "has one partition",
+                afterMaps(1).run(REDUCE, 4, (task, worker) -> new Cost(20_000, 4 * SPLIT)));
+        assertHealthy(afterMaps(1).run(REDUCE, 4, (task, worker) -> new Cost(300, 4_000)));
+    }
+
+    @Test
+    void aLargeSplitCostsNothingWithOneSlot() {
+        BiFunction<Integer, Integer, Cost> skewed = (task, worker) -> task == 5 ? new Cost(50_000, 10 * SPLIT) : USUAL;
+        assertOnly(Cause.LARGE_SPLIT, "640 MiB", new PlayedJob(8, 0).run(MAP, 4, skewed));
+        assertHealthy(new PlayedJob(8, 0).run(MAP, 1, skewed));
+    }
+
+    @Test
+    void oneSlowTaskWithTheUsualInputIsNeitherSkewNorASlowWorker() {
+        assertOnly(
+                Cause.SLOW_TASK,
+                "Task 1 ",
+                new PlayedJob(8, 0).run(MAP, 4, (task, worker) -> task == 1 ? new Cost(50_000, SPLIT) : USUAL));
+    }
+
+    @Test
+    void aReduceThatStartedEarlyIsNotSlow() {
+        assertHealthy(new PlayedJob(80, 2)
+                .run(MAP, 4, (task, worker) -> USUAL)
+                .attempt(
+                        REDUCE,
+                        0,
+                        0,
+                        Outcome.SUCCEEDED,
+                        25_000,
+                        new Cost(80_200, SPLIT, Map.of("rondo.reduce-fetching-ms", 76_000L)))
+                .attempt(REDUCE, 1, 1, Outcome.SUCCEEDED, 100_200, USUAL));
+    }
+
+    @Test
+    void smallFilesMatterOnlyIfReadingThemTakesLong() {
+        assertOnly(
+                Cause.SMALL_FILES,
+                "16,000 files of 1 KiB",
+                maps(
+                        8,
+                        new Cost(
+                                5_000,
+                                2_048_000,
+                                Map.of(AttemptRun.INPUT_FILES, 2_000L, "rondo.map-reading-ms", 4_500L))));
+        assertHealthy(maps(
+                8, new Cost(5_000, 2_048_000, Map.of(AttemptRun.INPUT_FILES, 2_000L, "rondo.map-reading-ms", 100L))));
+        assertHealthy(
+                maps(200, new Cost(5_000, SPLIT, Map.of(AttemptRun.INPUT_FILES, 1L, "rondo.map-reading-ms", 4_500L))));
+    }
+
+    @Test
+    void tinyTasksAreBlamedOnSmallFilesIfEachHasOne() {
+        assertOnly(Cause.TINY_TASKS, "2,000 tasks", maps(2_000, new Cost(5, 100)));
+        assertOnly(Cause.SMALL_FILES, "2,000 tasks", maps(2_000, new Cost(5, 100, Map.of(AttemptRun.INPUT_FILES, 1L))));
+    }
+
+    @Test
+    void mergingCountsAsSpillingOnlyIfSpillsWentToDisk() {
+        assertOnly(
+                Cause.SPILLING,
+                "512 MiB to disk in 80 spills",
+                maps(
+                        8,
+                        new Cost(
+                                5_000,
+                                SPLIT,
+                                Map.of(
+                                        AttemptRun.SPILLS,
+                                        10L,
+                                        AttemptRun.SPILLED_BYTES,
+                                        SPLIT,
+                                        "rondo.map-merging-ms",
+                                        3_000L))));
+        assertHealthy(maps(8, new Cost(5_000, SPLIT, Map.of("rondo.map-merging-ms", 3_000L))));
+    }
+
+    @Test
+    void aWaitBeforeOrBetweenStagesIsFound() {
+        assertOnly(
+                Cause.WAITING_FOR_SLOTS,
+                "For 20 s",
+                new PlayedJob(4, 0).pause(20_000).run(MAP, 4, (task, worker) -> USUAL));
+        assertOnly(
+                Cause.WAITING_FOR_SLOTS,
+                "For 20 s",
+                afterMaps(4).pause(20_000).run(REDUCE, 4, (task, worker) -> USUAL));
+        assertEquals(List.of(Cause.WAITING_FOR_SLOTS), causes(new PlayedJob(4, 2).pause(9_000), JobState.RUNNING));
+    }
+
+    @Test
+    void losingMostSlotsCountsAsWaiting() {
+        assertOnly(
+                Cause.WAITING_FOR_SLOTS, "half of the 4 slots", afterMaps(8).run(REDUCE, 1, (task, worker) -> USUAL));
+    }
+
+    @Test
+    void aJobThatAbortsOrReservesDoesNotWaitForSlots() {
+        assertEquals(
+                List.of(),
+                causes(
+                        new PlayedJob(9, 2)
+                                .attempt(MAP, 0, 0, Outcome.FAILED, 0, new Cost(100, 0))
+                                .pause(10_000),
+                        JobState.FAILED));
+        assertEquals(List.of(), causes(new PlayedJob(9, 2).pause(10_000), JobState.RESERVING));
+    }
+
+    @Test
+    void aLostOutputCostsTimeOnlyIfItWasMadeAgain() {
+        PlayedJob job = new PlayedJob(1, 0).attempt(MAP, 0, 0, Outcome.OUTPUT_LOST, 0, USUAL);
+        assertHealthy(job);
+        assertOnly(Cause.WASTED_ATTEMPTS, "1 attempt ", job.attempt(MAP, 0, 1, Outcome.SUCCEEDED, 5_000, USUAL));
+    }
+
+    @Test
+    void theTimeAfterTheLastTaskIsTheCommit() {
+        assertOnly(Cause.SLOW_COMMIT, "9 s", maps(4, USUAL).pause(9_000));
+    }
+
+    @Test
+    void theSummaryOfAHealthyJobSaysWhereItsTimeWent() {
+        assertEquals(
+                "The longest stage is map, with 20 s of the job's 20 s. Its finished tasks spent 100% of their time on user code. The job had up to 4 slots, and could have used more for 75% of its time.",
+                Diagnosis.of(maps(16, USUAL).profile(JobState.SUCCEEDED)).summary());
+    }
+}
