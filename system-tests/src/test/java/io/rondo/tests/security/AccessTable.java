@@ -31,6 +31,7 @@ import io.rondo.dfs.protocol.StorageRequest;
 import io.rondo.dfs.protocol.UserIdentity;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.worker.shuffle.ShuffleRequest;
@@ -241,8 +242,12 @@ final class AccessTable implements AutoCloseable {
 
     private static List<RpcMethod<?, ?>> methods() throws IllegalAccessException {
         List<RpcMethod<?, ?>> methods = new ArrayList<>();
-        for (Class<?> protocol :
-                List.of(ClusterProtocol.class, RevocationExchange.class, WorkerProtocol.class, ClientProtocol.class)) {
+        for (Class<?> protocol : List.of(
+                ClusterProtocol.class,
+                RevocationExchange.class,
+                WorkerProtocol.class,
+                ClientProtocol.class,
+                LogProtocol.class)) {
             for (Field field : protocol.getFields()) {
                 if (field.get(null) instanceof RpcMethod<?, ?> method) {
                     methods.add(method);

@@ -4,6 +4,7 @@ import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.dfs.client.ClusterProtocol;
+import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -13,6 +14,9 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +140,30 @@ public final class JobClient {
 
     public JobDetails show(String job) {
         return calls.call(ClientProtocol.SHOW, new ClientProtocol.ShowJob(job), TIMEOUT);
+    }
+
+    /**
+     * Reads a page of what the attempts of a job have printed and logged, also while they run. Only the submitter and
+     * administrators may.
+     *
+     * @param attempt the name of an attempt, a task or a stage; empty for all
+     * @param from 0, or the {@code next} of the page before
+     */
+    public LogProtocol.LogPage logs(String job, String attempt, long from) {
+        return calls.call(LogProtocol.READ, new LogProtocol.ReadLogs(job, attempt, from), TIMEOUT);
+    }
+
+    /** The whole log of one attempt so far, of less than 5 MiB; empty if it has printed nothing. */
+    public String log(AttemptId attempt) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        for (long from = 0; ; ) {
+            LogProtocol.LogPage page = logs(attempt.job(), attempt.name(), from);
+            page.pieces().forEach(piece -> text.writeBytes(piece.bytes()));
+            if (!page.more()) {
+                return text.toString(StandardCharsets.UTF_8);
+            }
+            from = page.next();
+        }
     }
 
     /** The workers that the leader knows, sorted by id. */

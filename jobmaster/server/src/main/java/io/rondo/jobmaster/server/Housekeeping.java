@@ -22,17 +22,27 @@ final class Housekeeping implements AutoCloseable {
 
     private final JobHistory history;
     private final HistorySearch search;
+    private final LongConsumer logs;
     private final Duration kept;
     private final ArtifactCleanup leftovers;
     private final BooleanSupplier leads;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-housekeeping"));
 
-    /** @param kept how long finished jobs stay in the history */
+    /**
+     * @param logs removes the logs from before a time whose jobs have left the history
+     * @param kept how long finished jobs stay in the history
+     */
     Housekeeping(
-            JobHistory history, HistorySearch search, Duration kept, ArtifactCleanup leftovers, BooleanSupplier leads) {
+            JobHistory history,
+            HistorySearch search,
+            LongConsumer logs,
+            Duration kept,
+            ArtifactCleanup leftovers,
+            BooleanSupplier leads) {
         this.history = history;
         this.search = search;
+        this.logs = logs;
         this.kept = kept;
         this.leftovers = leftovers;
         this.leads = leads;
@@ -43,6 +53,7 @@ final class Housekeeping implements AutoCloseable {
 
     private void cleanUp() {
         step(now -> history.removeThoseBefore(now - kept.toMillis()));
+        step(now -> logs.accept(now - kept.toMillis()));
         step(leftovers::remove);
         step(now -> search.updateIndex());
     }

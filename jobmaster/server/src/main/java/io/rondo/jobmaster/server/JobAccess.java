@@ -18,6 +18,7 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -57,11 +58,17 @@ final class JobAccess implements AutoCloseable {
 
     RpcServices services() {
         RpcServices services = control.services();
-        Stream.of(ClusterProtocol.DESCRIBE, ClientProtocol.WORKERS, WorkerProtocol.POLL, WorkerProtocol.REPORT)
+        Stream.of(
+                        ClusterProtocol.DESCRIBE,
+                        ClientProtocol.WORKERS,
+                        WorkerProtocol.POLL,
+                        WorkerProtocol.REPORT,
+                        LogProtocol.APPEND)
                 .forEach(method -> byRoleAlone(services, method));
         return services.on(ClientProtocol.SUBMIT, this::submit)
                 .on(ClientProtocol.LIST, this::list)
                 .on(ClientProtocol.WATCH, this::watch)
+                .on(LogProtocol.READ, this::readLogs)
                 .on(
                         ClientProtocol.PROFILE,
                         (show, caller) -> asOwner(
@@ -196,6 +203,17 @@ final class JobAccess implements AutoCloseable {
                 control.audit().record(caller, "WatchJob", target(request.job()), failure);
             }
         });
+    }
+
+    /** A follower asks twice a second, so pages without text are not recorded. */
+    private CompletableFuture<LogProtocol.LogPage> readLogs(LogProtocol.ReadLogs request, Caller caller) {
+        return ownStatus(new ClientProtocol.WatchJob(request.job(), -1, 0), caller)
+                .thenCompose(own -> call(LogProtocol.READ, request, caller))
+                .whenComplete((page, failure) -> {
+                    if (failure != null || !page.pieces().isEmpty()) {
+                        control.audit().record(caller, "ReadLogs", target(request.job()), failure);
+                    }
+                });
     }
 
     private CompletableFuture<JobStatus> ownStatus(ClientProtocol.WatchJob request, Caller caller) {

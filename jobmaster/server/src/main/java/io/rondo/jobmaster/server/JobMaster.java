@@ -9,6 +9,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
+import io.rondo.base.rpc.RpcFailures;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
@@ -27,6 +28,7 @@ import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.FinishedJob;
@@ -37,6 +39,7 @@ import io.rondo.jobmaster.server.core.JobEffect;
 import io.rondo.jobmaster.server.core.JobIds;
 import io.rondo.jobmaster.server.core.JobRecord;
 import io.rondo.jobmaster.server.core.StoreJob;
+import io.rondo.jobmaster.server.logs.TaskLogs;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +70,7 @@ public final class JobMaster implements AutoCloseable {
     private final StoreEffects storeEffects;
     private final JobHistory history;
     private final JobLookup lookup;
+    private final TaskLogs logs;
     private final JobProfiles profiles;
     private final Address address;
     /**
@@ -97,6 +101,7 @@ public final class JobMaster implements AutoCloseable {
         lookup = parts.add(new JobLookup(history, search));
         profiles =
                 parts.add(new JobProfiles(history, job -> await(new JobCommand.AskAttempts(job), JobAttempts.class)));
+        logs = parts.add(new TaskLogs(store, TaskLogs.JOB_BYTES));
         RpcServices unchecked = services(coordination);
         RpcServices services = control.certificates().isEmpty()
                 ? unchecked
@@ -131,6 +136,7 @@ public final class JobMaster implements AutoCloseable {
         parts.add(new Housekeeping(
                 history,
                 search,
+                time -> logs.removeThoseBefore(time, this::knows),
                 settings.history(),
                 new ArtifactCleanup(
                         store,
@@ -212,6 +218,13 @@ public final class JobMaster implements AutoCloseable {
                                 new JobCommand.Drain(request.worker(), request.on()),
                                 WorkerProtocol.Acknowledged.class))
                 .on(
+                        LogProtocol.APPEND,
+                        (batch, caller) -> status(batch.job()).thenCompose(job -> logs.append(job, batch)))
+                .on(
+                        LogProtocol.READ,
+                        (request, caller) ->
+                                status(request.job()).thenCompose(job -> logs.read(job, request, caller.gone())))
+                .on(
                         WorkerProtocol.POLL,
                         (request, caller) -> workerPolls.ask(
                                 request.worker(),
@@ -262,6 +275,18 @@ public final class JobMaster implements AutoCloseable {
                                 ErrorCode.NO_SUCH_JOB, request.before() + " is not the id of a job, such as j1-17."));
         JobCommand remembered = new JobCommand.ListJobs(most + 1, before, request.filter());
         return lookup.list(most, before, request.filter(), ask(caller, remembered, ClientProtocol.JobList.class));
+    }
+
+    private CompletableFuture<ClientProtocol.JobStatus> status(String job) {
+        return lookup.status(job, ask(new JobCommand.Watch(job), ClientProtocol.JobStatus.class, () -> false));
+    }
+
+    /** Whether a job is in memory or in the history. True in case of doubt. */
+    private boolean knows(String job) {
+        return status(job)
+                .handle((status, failure) -> failure == null
+                        || !RpcFailures.toRondoException(failure).is(ErrorCode.NO_SUCH_JOB))
+                .join();
     }
 
     /** Skips the command if its caller is gone: a worker that has hung up would never learn of its assignments. */

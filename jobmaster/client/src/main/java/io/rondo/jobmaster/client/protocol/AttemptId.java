@@ -1,8 +1,11 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Unsigned;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * The id of an attempt. It is unique, since the master journals the number before it assigns the attempt. Ordered by
@@ -34,6 +37,28 @@ public record AttemptId(String job, @Unsigned int stage, int task, int attempt) 
     /** The name within the job, for messages and files: {@code map-00003-0}. */
     public String name() {
         return String.format(Locale.ROOT, "%s-%05d-%d", StageKind.nameOf(stage), task, attempt);
+    }
+
+    /**
+     * Selects the attempt {@code map-00003-0}, those of the task {@code map-00003}, or those of the stage {@code map}.
+     * The empty name selects all. Throws USER {@code no-such-attempt} for a name of another form.
+     */
+    public static Predicate<AttemptId> selector(String name) {
+        if (name.isEmpty()) {
+            return id -> true;
+        }
+        if (!name.matches("[a-z]+\\d{0,9}(-\\d{1,9}){0,2}")) {
+            throw RondoException.user(
+                    "no-such-attempt",
+                    Excerpt.shortened(name, 100)
+                            + " is not the name of an attempt, a task or a stage, such as map-00003-0, map-00003 or map.");
+        }
+        String[] parts = name.split("-", -1);
+        int task = parts.length > 1 ? Integer.parseInt(parts[1]) : -1;
+        int attempt = parts.length > 2 ? Integer.parseInt(parts[2]) : -1;
+        return id -> (task < 0 || id.task == task)
+                && (attempt < 0 || id.attempt == attempt)
+                && StageKind.nameOf(id.stage).equals(parts[0]);
     }
 
     @Override

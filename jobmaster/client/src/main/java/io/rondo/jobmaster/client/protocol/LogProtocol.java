@@ -1,0 +1,51 @@
+package io.rondo.jobmaster.client.protocol;
+
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.RpcMethod;
+import java.util.List;
+import java.util.Set;
+
+/** The jobmaster's RPC methods for what attempts print and log. */
+public final class LogProtocol {
+    private LogProtocol() {}
+
+    /** Replies when the pieces are durable. A batch that is sent again is stored once. */
+    public static final RpcMethod<LogBatch, WorkerProtocol.Acknowledged> APPEND = new RpcMethod<>(
+            "jobmaster/append-logs", LogBatch.class, WorkerProtocol.Acknowledged.class, Set.of(PeerRole.WORKER));
+
+    public static final RpcMethod<ReadLogs, LogPage> READ =
+            new RpcMethod<>("jobmaster/read-logs", ReadLogs.class, LogPage.class, ClientProtocol.SHOW.callers());
+
+    /** The largest piece, in bytes. A batch or a page ends with the piece that brings it to this size. */
+    public static final int PIECE_BYTES = 512 << 10;
+
+    /** Whether a piece is the last that was printed while its attempt ran, and how the attempt ended. */
+    public enum LogEnd {
+        NONE,
+        ENDED,
+        FAILED
+    }
+
+    /** The next bytes of an attempt's log. They may end within a line or a character. */
+    public record LogPiece(AttemptId attempt, byte[] bytes, LogEnd end) {}
+
+    /**
+     * @param sender a random number for each run of a worker
+     * @param sequence grows with each batch of the sender, from 1
+     */
+    public record LogBatch(String job, long sender, long sequence, List<LogPiece> pieces) {}
+
+    /**
+     * @param attempt the name of an attempt, a task or a stage, as for {@link AttemptId#selector}; empty for all
+     * @param from 0, or {@link LogPage#next}
+     */
+    public record ReadLogs(String job, String attempt, long from) {}
+
+    /**
+     * @param pieces in the order in which they were stored; may be empty although there are more
+     * @param next where to go on, also under another leader
+     * @param more whether further pieces are stored already
+     * @param jobOver whether the job has ended, so that no further pieces are expected
+     */
+    public record LogPage(List<LogPiece> pieces, long next, boolean more, boolean jobOver) {}
+}
