@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.dfs.protocol.NamespaceProtocol;
@@ -162,19 +163,18 @@ public final class NamespaceClient {
         }
         Set<Address> candidates = new LinkedHashSet<>();
         List<Address> known = seeds.get();
-        for (Address seed : known) {
-            try {
-                ClusterProtocol.ClusterView view = network.client(seed)
-                        .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CALL_TIMEOUT)
-                        .join();
-                if (!view.namespaceLeader().isEmpty()) {
-                    candidates.add(Address.parse(view.namespaceLeader()));
-                }
-                view.storage().forEach(address -> candidates.add(Address.parse(address)));
-                break;
-            } catch (CompletionException e) {
-                continue; // try the next seed
+        try {
+            ClusterProtocol.ClusterView view = FirstAnswer.of(
+                            known,
+                            seed -> network.client(seed)
+                                    .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CALL_TIMEOUT))
+                    .join();
+            if (!view.namespaceLeader().isEmpty()) {
+                candidates.add(Address.parse(view.namespaceLeader()));
             }
+            view.storage().forEach(address -> candidates.add(Address.parse(address)));
+        } catch (CompletionException e) {
+            return known; // calling them tells why they fail
         }
         candidates.addAll(known);
         return new ArrayList<>(candidates);

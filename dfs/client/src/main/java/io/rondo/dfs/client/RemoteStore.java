@@ -8,7 +8,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.net.Tls;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.RevocationExchange;
@@ -25,7 +27,7 @@ import java.util.List;
 /** A client's connection to a cluster: its networks and its store. */
 public final class RemoteStore implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Closer parts = new Closer();
     private final List<Address> addresses;
@@ -106,22 +108,24 @@ public final class RemoteStore implements AutoCloseable {
      * failure itself if the cluster refuses this client, or if this process cannot even ask.
      */
     public RemoteStore mustAnswer() {
-        RondoException last = null;
-        for (Address address : addresses) {
-            try {
-                rpc.client(address).await(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CONNECT_TIMEOUT);
-                return this;
-            } catch (RondoException e) {
-                last = last == null || last.is(ErrorCode.UNREACHABLE) || e.kind() != ErrorKind.RETRYABLE
-                        ? e
-                        : last; // the one that says most
-            } catch (LinkageError e) {
-                close();
-                throw e;
+        try {
+            describe();
+            return this;
+        } catch (RondoException e) {
+            close();
+            if (e.getCause() instanceof LinkageError broken) {
+                throw broken;
             }
+            throw explained(e);
         }
-        close();
-        throw explained(last);
+    }
+
+    /** The cluster's daemons and leaders, as the first master that answers knows them. */
+    public ClusterProtocol.ClusterView describe() {
+        return RpcClient.result(FirstAnswer.of(
+                addresses,
+                master -> rpc.client(master)
+                        .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CONNECT_TIMEOUT)));
     }
 
     private RondoException explained(RondoException failure) {

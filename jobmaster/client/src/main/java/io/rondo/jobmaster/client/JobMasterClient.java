@@ -4,14 +4,21 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -20,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class JobMasterClient {
     private static final Duration CALL = Duration.ofSeconds(15);
+    private static final Duration PROBE = Duration.ofSeconds(3);
     private static final long PAUSE = 50_000_000;
     private static final int ELECTION_FACTOR = 3;
 
@@ -27,7 +35,7 @@ public final class JobMasterClient {
     private final RpcNetwork network;
     private final String visitor;
     private final KnownLeader leader = new KnownLeader();
-    private int next;
+    private final AtomicInteger next = new AtomicInteger();
 
     public JobMasterClient(List<Address> masters, RpcNetwork network) {
         this(masters, network, "");
@@ -133,7 +141,27 @@ public final class JobMasterClient {
                 : "No cluster answers at " + masters + ". Check the address, or start one with bin/minicluster.";
     }
 
-    private synchronized Address target() {
-        return leader.address().orElseGet(() -> masters.get(Math.floorMod(next++, masters.size())));
+    /** The leader if it is known, or else the next master that is not frozen, which would cost a whole call's time. */
+    private Address target() {
+        Optional<Address> known = leader.address();
+        if (known.isPresent() || masters.size() == 1) {
+            return known.orElse(masters.get(0));
+        }
+        List<Address> inTurn = new ArrayList<>(masters);
+        Collections.rotate(inTurn, -next.getAndIncrement());
+        CompletableFuture<Address> awake = FirstAnswer.of(
+                inTurn,
+                master -> network.client(master)
+                        .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), PROBE)
+                        .thenApply(view -> master));
+        try {
+            return awake.get();
+        } catch (ExecutionException e) {
+            return inTurn.get(0); // the call tells why it fails
+        } catch (InterruptedException e) {
+            awake.cancel(false);
+            Thread.currentThread().interrupt();
+            throw interrupted(e);
+        }
     }
 }
