@@ -282,11 +282,28 @@ final class NodeRules {
     }
 
     CommandResult<NamespaceRecord, NamespaceEffect> forget(NamespaceRequest.ForgetNode forget) {
-        if (!state.nodes.isLost(node(forget.node()).id())) {
-            throw RondoException.user(
-                    "node-not-lost",
-                    forget.node() + " is not lost, so it cannot be forgotten. Drain it first, then stop it.");
+        NodeInfo node = node(forget.node());
+        List<NamespaceRecord> records = new ArrayList<>();
+        if (!state.nodes.isLost(node.id())) {
+            requireDrainedAndStopped(node);
+            records.add(new NodeLost(node.id()));
         }
-        return CommandResult.of(List.of(new NodeForgotten(forget.node())), List.of(), new NamespaceReply.Done(true));
+        records.add(new NodeForgotten(node.id()));
+        return CommandResult.of(records, List.of(), new NamespaceReply.Done(true));
+    }
+
+    private void requireDrainedAndStopped(NodeInfo node) {
+        String obstacle;
+        if (state.nodes.weight(node) > 0) {
+            obstacle = " still owns chunks. Drain it first, then stop it; or wait until it counts as lost.";
+        } else if (state.nodes.table().handingOff()
+                || state.nodes.table().nodes().stream().noneMatch(other -> other.weight() > 0)) {
+            obstacle = " may have chunks that are still being copied. bin/ring balance waits for them.";
+        } else if (state(node) != NodeState.SUSPECT) {
+            obstacle = " is drained, but has just reported. Stop it, and repeat this after five seconds.";
+        } else {
+            return;
+        }
+        throw RondoException.user("node-not-lost", node.id() + obstacle);
     }
 }

@@ -126,6 +126,38 @@ class NodeRulesTest {
     }
 
     @Test
+    void aNodeIsRemovedAsSoonAsItIsDrainedAndStopped() {
+        secondsOf(1, "a", "b", "c", "d");
+        assertNotRemoved("d", "Drain it first");
+        ask(new NamespaceRequest.SetWeight("d", 0));
+        assertNotRemoved("d", "still being copied");
+        while (table().handingOff()) {
+            reportComplete("a", "b", "c", "d");
+        }
+        reportComplete("a", "b", "c", "d");
+        assertNotRemoved("d", "Stop it");
+        while (state("d") != NodeState.SUSPECT) {
+            reportComplete("a", "b", "c");
+        }
+
+        ask(new NamespaceRequest.ForgetNode("d"));
+
+        assertEquals(List.of("a", "b", "c"), owners());
+        assertEquals(3, ring().nodes().size());
+        requireReplay();
+    }
+
+    private void reportComplete(String... ids) {
+        now += 1_000;
+        Stream.of(ids).forEach(id -> report(node(id), "ours", 0, table().version()));
+    }
+
+    private void assertNotRemoved(String id, String reason) {
+        RondoException refusal = assertThrows(RondoException.class, () -> ask(new NamespaceRequest.ForgetNode(id)));
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+    }
+
+    @Test
     void theLastChangeOfOwnersIsReported() {
         secondsOf(1, "a", "b", "c", "d");
         long founded = table().ownersVersion();
