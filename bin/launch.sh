@@ -1,30 +1,38 @@
 # Sourced by the commands in this directory: builds what is missing, finds Java, starts a main class.
 # Everything that is made lies in .rondo/ of the checkout; remove the directory to start afresh.
+# An installation, which is the unpacked archive, has its jars in lib/ and builds nothing.
 
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
-archive=$root/.rondo/classes.jsa
+installed='' jars=$root/.rondo archive=''
+if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
 for word in "$@"; do
   if [ "$word" = --json ]; then json=1; fi
 done
 
+json_string() { # text
+  printf '"%s"' "$(printf '%s' "$1" | tr '\001-\037' ' ' | sed 's/[\\"]/\\&/g')"
+}
+
 fail() { # message; with --json also as the document that Command.java prints for a refusal
   printf '%s\n' "$*" >&2
   if [ -n "$json" ]; then
-    printf '{"state":"REFUSED","exitCode":2,"failure":{"kind":"USER","code":"launch-failed","message":"%s"}}\n' \
-      "$(printf '%s' "$*" | tr '\001-\037' ' ' | sed 's/[\\"]/\\&/g')"
+    printf '{"state":"REFUSED","exitCode":2,"failure":{"kind":"USER","code":"launch-failed","message":%s}}\n' "$(json_string "$*")"
   fi
   exit 2
 }
 
 find_java() {
+  local kind=JDK package=openjdk-17-jdk-headless
+  if [ -n "$installed" ]; then kind=JRE package=default-jre-headless; fi
+  case "$root" in *:*) fail "Java cannot load classes from $root, since the path has a colon. Move the directory." ;; esac
   if [ -n "${JAVA_HOME:-}" ]; then
-    [ -x "$JAVA_HOME/bin/java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it. Point it to a JDK 17 or newer, or unset it."
+    [ -x "$JAVA_HOME/bin/java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it. Point it to a $kind 17 or newer, or unset it."
     java=$JAVA_HOME/bin/java
   else
-    java=$(command -v java) || fail "No java found. Install a JDK 17 or newer (on Debian: apt install openjdk-17-jdk-headless)."
+    java=$(command -v java) || fail "No java found. Install a $kind 17 or newer (on Debian: apt install $package)."
   fi
 }
 
@@ -65,7 +73,7 @@ maven() {
 
 build() { # name, modules, a profile that has them
   local lib=$root/.rondo/$1 stamp=$root/.rondo/$1/stamp
-  is_current "$stamp" "$2" && return 0
+  if [ -n "$installed" ] || is_current "$stamp" "$2"; then return 0; fi
   mkdir -p "$root/.rondo" 2>/dev/null && [ -w "$root/.rondo" ] ||
     fail "Cannot write to $root: the first run builds Rondo there. Use a clone that you may write to."
   lock "$root/.rondo"
@@ -98,19 +106,65 @@ build() { # name, modules, a profile that has them
 # client of a cluster in half. The archive is valid for these jars, their directory and this Java only, so it is made again when one of
 # them has changed. Without a valid one the JVM loads classes from the jars.
 archive_classes() {
-  local made='' directory
-  if [ -f "$archive.of" ]; then read -r made <"$archive.of" || true; fi
-  if [ "$made" = "$java $root" ] && [ "$root/.rondo/engine/stamp" -ot "$archive.of" ]; then return 0; fi
-  if [ ! -w "$root/.rondo" ]; then return 0; fi # a clone that this user may only read starts without the archive
+  local key directory=$root/.rondo
+  key=$(class_archive_key)
+  use_class_archive "$directory" "$key" && return 0
+  if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
+    [ -n "${XDG_CACHE_HOME:-${HOME:-}}" ] || return 0
+    directory=${XDG_CACHE_HOME:-$HOME/.cache}/rondo/$(printf '%s' "$HOSTNAME $root" | cksum | tr ' ' -)
+    use_class_archive "$directory" "$key" && return 0
+    is_writable "$directory" || return 0
+  fi
+  lock "$directory"
+  if ! use_class_archive "$directory" "$key"; then
+    make_class_archive "$directory"
+    printf '%s\n' "$key" >"$directory/classes.of" # last: an interrupted run is repeated, a failed one is not
+    use_class_archive "$directory" "$key"
+  fi
+  unlock
+}
+
+is_writable() { # directory, which is made if it is missing
+  mkdir -p "$1" 2>/dev/null && [ -w "$1" ]
+}
+
+# The JVM compares only the sizes and times of jars, and those of all installations have the same time. It takes them in the order of
+# their directory.
+class_archive_key() {
+  {
+    printf '%s\n' "$root"
+    date -r "$java" +%s
+    if [ -n "$installed" ]; then
+      LC_ALL=C ls -f "$jars/engine"
+      cksum "$jars"/engine/rondo-*.jar | LC_ALL=C sort
+    else
+      date -r "$jars/engine/stamp" +%s
+    fi
+  } | cksum
+}
+
+use_class_archive() { # directory, key
+  local made
+  [ -r "$1/classes.of" ] && read -r made <"$1/classes.of" && [ "$made" = "$2" ] || return 1
+  if [ -r "$1/classes.jsa" ]; then archive=$1/classes.jsa; fi
+}
+
+make_class_archive() { # directory
+  local work version
   printf 'Preparing a quick start at this place, once...\n' >&2
-  directory=$(mktemp -d)
+  rm -f "$1/classes.of" "$1/classes.jsa"
+  work=$(mktemp -d) || return 0
   engine_flags 256
-  RONDO_ROOT=$root "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$directory/classes.jsa" \
-    -Djava.util.logging.config.file="$root/bin/logging.properties" -cp "$root/.rondo/engine/*" \
-    io.rondo.minicluster.command.TrainingRun "$directory" \
-    >/dev/null 2>&1 && mv -f "$directory/classes.jsa" "$archive" || rm -f "$archive"
-  rm -rf "$directory"
-  printf '%s %s\n' "$java" "$root" >"$archive.of" # last: an interrupted run is repeated, a failed one is not
+  same_locale
+  # The user's settings may name a cluster or certificates, so the run has a home of its own.
+  RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" -Duser.home="$work" \
+    -Djava.util.logging.config.file="$root/bin/logging.properties" -cp "$jars/engine/*" \
+    io.rondo.minicluster.command.TrainingRun "$work" \
+    </dev/null >/dev/null 2>&1 && mv -f "$work/classes.jsa" "$1/" || rm -f "$1/classes.jsa"
+  rm -rf "$work"
+  [ -f "$1/classes.jsa" ] && return 0
+  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
+  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
 }
 
 # A quarter of the memory, between 256 MiB and 2 GiB, but never more than half.
@@ -188,9 +242,9 @@ run() { # main class, arguments
   local main=$1
   shift
   same_locale
-  export RONDO_ROOT=$root
+  export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
-  exec "$java" "${flags[@]}" -XX:SharedArchiveFile="$archive" -Xlog:disable -Xlog:all=error:stderr -Djava.util.logging.config.file="$root/bin/logging.properties" \
+  exec "$java" "${flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} -Xlog:disable -Xlog:all=error:stderr -Djava.util.logging.config.file="$root/bin/logging.properties" \
     ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }
 
@@ -199,10 +253,10 @@ prepare() { # with-hadoop?
   find_java
   build engine minicluster,examples/jobs
   archive_classes
-  classpath="$root/.rondo/engine/*"
+  classpath="$jars/engine/*"
   if [ "${1:-}" = hadoop ]; then
     build hadoop dfs/hadoop
-    classpath="$classpath:$root/.rondo/hadoop/*" # behind, so that the archive of classes still holds
+    classpath="$classpath:$jars/hadoop/*" # behind, so that the archive of classes still holds
   fi
 }
 

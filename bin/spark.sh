@@ -41,6 +41,10 @@ run_on_spark() { # arguments
   '' | local | local\[*\] | local-cluster\[*\] | spark://* | k8s://* | yarn) ;;
   *) fail "--master takes local[N], spark://HOST:PORT, yarn or k8s://URL, not $master." ;;
   esac
+  if [ -n "$installed" ]; then
+    [ -f "$jars/spark/rondo-spark.jar" ] || fail "This archive has no engine for Spark. mvn -Pspark package makes one that has."
+    [ -n "${SPARK_HOME:-}" ] || fail "An installation fetches nothing. Install Spark 4 and set SPARK_HOME."
+  fi
   if [ -n "${SPARK_HOME:-}" ]; then
     compgen -G "$SPARK_HOME/jars/spark-core_2.13-4.*" >/dev/null && [ -x "$SPARK_HOME/bin/spark-submit" ] ||
       fail "SPARK_HOME is $SPARK_HOME, but there is no Spark 4 in it. Point it to one, or unset it."
@@ -54,7 +58,7 @@ run_on_spark() { # arguments
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
   flags=(-Dlog4j2.configurationFile="$root/bin/spark-logging.properties")
   if has_option --json "$@"; then reserve_standard_output; fi
-  set -- "${spark_options[@]}" "$root/.rondo/spark/rondo-spark.jar" "$@"
+  set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then
     SPARK_SUBMIT_OPTS="$(printf '"%s" ' "${flags[@]}")${SPARK_SUBMIT_OPTS:-} ${RONDO_JAVA_OPTS:-}" \
       exec "$SPARK_HOME/bin/spark-submit" "$@"

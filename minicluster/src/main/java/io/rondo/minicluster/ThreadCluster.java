@@ -5,7 +5,11 @@ import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
+import io.rondo.dfs.client.SettingsAnnouncer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -33,6 +37,10 @@ public final class ThreadCluster implements AutoCloseable {
         Path client = shape.data().resolve("secrets/client");
         Secrets.share(directory, client, List.of("client"));
         ClusterSecrets.leaveForCommands(client, master);
+        RpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
+        for (PeerRole role : List.of(PeerRole.MASTER, PeerRole.STORAGE, PeerRole.WORKER)) {
+            closer.add(new SettingsAnnouncer(role, "minicluster", shape.settings(), rpc, () -> List.of(master)));
+        }
     }
 
     public static ThreadCluster start(MiniClusterSettings shape) {

@@ -7,6 +7,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
 import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.worker.host.TaskProcesses;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class WorkerCommand extends DaemonCommand {
 
     @Override
     protected String serve(CommandLine line, Settings settings, Closer closer) {
-        String cluster = line.getOptionValue("cluster", settings.text(SettingKey.CLUSTER));
+        String cluster = settings.text(SettingKey.CLUSTER);
         if (cluster.isEmpty()) {
             throw new UsageException("Say where the masters are with --cluster host:port.", null);
         }
@@ -52,6 +53,8 @@ public final class WorkerCommand extends DaemonCommand {
                 worker, remote.rpc(), bulk, remote.addresses(), remote.store(), new Storages(remote.store()));
         Duration timeout = settings.duration(SettingKey.DRAIN_TIMEOUT);
         closer.add(() -> started.leave(timeout));
+        closer.add(new SettingsAnnouncer(
+                PeerRole.WORKER, worker.id() + "@" + host(settings), settings, remote.rpc(), remote::addresses));
         return worker.id();
     }
 }

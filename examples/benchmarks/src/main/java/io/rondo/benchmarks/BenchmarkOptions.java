@@ -38,7 +38,8 @@ record BenchmarkOptions(
             .addOption(null, "folder", true, "the directory for inputs and results (/var/tmp/rondo-benchmarks)")
             .addOption(null, "scale", true, "factor for the sizes of inputs (1)")
             .addOption(null, "only", true, "run only systems whose name starts with this, for example Rondo")
-            .addOption(null, "page", true, "the page to write (docs/benchmarks.md), or - for none");
+            .addOption(null, "page", true, "the page to write (docs/benchmarks.md), or - for none")
+            .addOption(null, "json", false, "print one line of JSON on standard output, and nothing else there");
 
     BenchmarkOptions {
         rows = List.copyOf(rows);
@@ -99,7 +100,7 @@ record BenchmarkOptions(
         throw new IllegalArgumentException("--" + option + " is " + given + ", not " + expected + ".");
     }
 
-    private static String usage() {
+    static String usage() {
         StringBuilder text = new StringBuilder("Use: bin/benchmark [OPTIONS] [ROW...]; rows: ")
                 .append(String.join(", ", BenchmarkTable.NAMES))
                 .append('.');

@@ -1,8 +1,12 @@
 package io.rondo.benchmarks;
 
+import io.rondo.base.text.JsonObject;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** {@code bin/benchmark}: runs rows of the table, prints their results and adds them to docs/benchmarks.md. */
@@ -10,26 +14,59 @@ public final class Benchmarks {
     private Benchmarks() {}
 
     public static void main(String[] args) throws InterruptedException {
-        Path root = Path.of(System.getenv("RONDO_ROOT"));
-        try {
-            if (!run(BenchmarkOptions.of(args, root), root)) {
-                System.err.println("Results differ, or rows failed; see above.");
-                System.exit(1);
-            }
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.exit(2);
-        } catch (IOException | IllegalStateException e) {
-            System.err.println(e instanceof IOException ? e.toString() : e.getMessage());
-            System.exit(1);
+        System.exit(execute(args));
+    }
+
+    /** Runs the command, and returns its exit code. */
+    public static int execute(String... args) throws InterruptedException {
+        Path root = Path.of(System.getenv().getOrDefault("RONDO_ROOT", ""));
+        PrintStream out = System.out;
+        boolean json = List.of(args).contains("--json");
+        if (json) {
+            System.setOut(System.err);
         }
+        List<JsonObject> rows = new ArrayList<>();
+        JsonObject document = new JsonObject().with("rows", rows);
+        try {
+            if (List.of(args).contains("--help")) {
+                System.out.println(BenchmarkOptions.usage());
+                document.with("help", BenchmarkOptions.usage());
+                return 0;
+            }
+            return run(BenchmarkOptions.of(args, root), root, rows)
+                    ? 0
+                    : fail(document, false, "Results differ, or rows failed; see above.");
+        } catch (IllegalArgumentException e) {
+            return fail(document, true, e.getMessage());
+        } catch (IOException | IllegalStateException e) {
+            return fail(document, false, e instanceof IOException ? e.toString() : e.getMessage());
+        } finally {
+            System.setOut(out);
+            if (json) {
+                out.println(document);
+            }
+        }
+    }
+
+    private static int fail(JsonObject document, boolean badUse, String message) {
+        System.err.println(message);
+        int exit = badUse ? 2 : 1;
+        JsonObject failure = new JsonObject()
+                .with("kind", badUse ? "USER" : "INTERNAL")
+                .with("code", badUse ? "bad-use" : "rows-failed")
+                .with("message", message);
+        document.with("state", badUse ? "REFUSED" : "FAILED")
+                .with("exitCode", exit)
+                .with("failure", failure);
+        return exit;
     }
 
     /**
      * Returns whether all rows ran and all results were equal. A row that fails changes neither the page nor the other
      * rows.
      */
-    private static boolean run(BenchmarkOptions options, Path root) throws IOException, InterruptedException {
+    private static boolean run(BenchmarkOptions options, Path root, List<JsonObject> rows)
+            throws IOException, InterruptedException {
         Files.createDirectories(options.directory());
         BenchmarkTable table = new BenchmarkTable(
                 options.directory(), new SystemCommands(root, options.directory()), options.text(), options.scale());
@@ -48,6 +85,7 @@ public final class Benchmarks {
             if (options.page().isPresent()) {
                 new BenchmarkReport(options.page().get()).put(result, machine());
             }
+            rows.add(result.document());
             same &= result.same();
         }
         return same;

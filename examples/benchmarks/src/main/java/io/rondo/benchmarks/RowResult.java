@@ -1,5 +1,7 @@
 package io.rondo.benchmarks;
 
+import io.rondo.base.text.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -32,5 +34,18 @@ record RowResult(BenchmarkRow row, Map<String, List<Measurement>> runs, boolean 
                 .findFirst()
                 .map(run -> List.copyOf(run.figures().keySet()))
                 .orElse(List.of());
+    }
+
+    /** Every run of every system, for {@code --json}. */
+    JsonObject document() {
+        List<JsonObject> all = new ArrayList<>();
+        runs.forEach((system, measurements) -> measurements.forEach(run -> all.add(new JsonObject()
+                .with("system", system)
+                .with("wallSeconds", run.wallSeconds())
+                .with("cpuSeconds", run.cpuSeconds())
+                .with("peakBytes", run.peakBytes())
+                .with("scratchBytes", run.scratchBytes())
+                .with("figures", run.figures()))));
+        return new JsonObject().with("row", row.name()).with("same", same).with("runs", all);
     }
 }

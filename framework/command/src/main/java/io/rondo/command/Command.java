@@ -3,6 +3,7 @@ package io.rondo.command;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Json;
+import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.SpellingSuggestion;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.HelpFormatter;
@@ -85,7 +87,7 @@ public abstract class Command {
     }
 
     public final ExitCode execute(String[] args) {
-        Options options = options();
+        Options options = options().addOption(jsonOption());
         options.addOption(
                 Option.builder().longOpt("help").desc("print this and stop").build());
         options.addOption(Option.builder()
@@ -103,11 +105,20 @@ public abstract class Command {
                 System.setOut(System.err);
             }
             if (line.hasOption("help")) {
-                print(help(options));
-                return ExitCode.SUCCEEDED;
+                String help = help(options);
+                return print(Printout.done(
+                        help, new JsonObject().with("arguments", arguments).with("help", help)));
+            }
+            if (arguments.isEmpty() && !line.getArgList().isEmpty()) {
+                throw new UsageException(
+                        "bin/" + name + " takes options only, not "
+                                + line.getArgList().get(0) + ".",
+                        null);
             }
             return run(line);
-        } catch (Exception | Error e) { // a class may be missing, or the heap too small
+        } catch (Exception | Error thrown) { // a class may be missing, or the heap too small
+            Throwable e =
+                    thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
             ExitCode exit = exitCode(e);
             String message = message(options, e);
             report(badUse(e) ? withHelp(message) : message, e, trace);
@@ -159,6 +170,16 @@ public abstract class Command {
         printed = true;
     }
 
+    /** Prints the form of a printout that was asked for, and returns its exit code. */
+    protected final ExitCode print(Printout printout) {
+        if (json) {
+            print(printout.document().toString());
+        } else if (!printout.text().isEmpty()) {
+            print(printout.text());
+        }
+        return printout.exit();
+    }
+
     private static ExitCode exitCode(Throwable e) {
         if (e instanceof RondoException known) {
             return ExitCode.of(known);
@@ -187,8 +208,9 @@ public abstract class Command {
     /** A refusal as JSON, with the same fields as a failed job. */
     private static String refusal(ExitCode exit, Throwable e, String message) {
         Map<String, Object> failure = new LinkedHashMap<>();
-        failure.put("kind", e instanceof RondoException known ? known.kind() : "USER");
-        failure.put("code", e instanceof RondoException known ? known.code() : "bad-use");
+        boolean expected = exit == ExitCode.BAD_USE;
+        failure.put("kind", e instanceof RondoException known ? known.kind() : expected ? "USER" : "INTERNAL");
+        failure.put("code", e instanceof RondoException known ? known.code() : expected ? "bad-use" : "internal");
         failure.put("message", message);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("state", "REFUSED");

@@ -5,6 +5,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.text.JsonObject;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -51,8 +52,12 @@ public abstract class DaemonCommand extends Command {
             closer.close();
             stopped.countDown();
         }));
-        System.out.println("ready " + address);
-        System.out.flush();
+        print(Printout.done(
+                "ready " + address,
+                new JsonObject()
+                        .with("state", "READY")
+                        .with("address", address)
+                        .with("pid", ProcessHandle.current().pid())));
         stopped.await();
         return ExitCode.SUCCEEDED;
     }

@@ -1,8 +1,8 @@
 package io.rondo.command;
 
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.command.Command.UsageException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.commons.cli.CommandLine;
@@ -20,7 +20,7 @@ public final class SettingOptions {
                 .build();
     }
 
-    /** The settings that the command line has. */
+    /** The settings that the command line has, with {@code -D} and {@code --cluster}. */
     public static Map<String, String> given(CommandLine line) {
         Map<String, String> given = new HashMap<>();
         String[] settings = line.getOptionValues("D");
@@ -31,11 +31,14 @@ public final class SettingOptions {
             }
             given.put(setting.substring(0, equals), setting.substring(equals + 1));
         }
+        if (line.hasOption("cluster")) {
+            given.put(SettingKey.CLUSTER.key(), line.getOptionValue("cluster"));
+        }
         return given;
     }
 
     /** The settings of the user's file, overridden by {@code given}. */
     public static Settings with(Map<String, String> given) {
-        return Settings.load(Path.of(System.getProperty("user.home"), ".rondo", "rondo.properties"), given);
+        return Settings.load(Settings.file(), given);
     }
 }

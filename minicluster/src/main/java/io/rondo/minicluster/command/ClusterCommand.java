@@ -1,12 +1,14 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.PeerRole;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Command;
 import io.rondo.command.SettingOptions;
-import java.util.Map;
+import io.rondo.dfs.client.RemoteStore;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -25,14 +27,22 @@ abstract class ClusterCommand extends Command {
     }
 
     static ClusterEngine connect(CommandLine line) {
-        Map<String, String> given = SettingOptions.given(line);
-        if (line.hasOption("cluster")) {
-            given.put(SettingKey.CLUSTER.key(), line.getOptionValue("cluster"));
-        }
-        if (!SettingOptions.with(given).has(SettingKey.CLUSTER)) {
+        return ClusterEngine.connect(withCluster(line));
+    }
+
+    /** Connects to the store alone, which needs no leading master. */
+    static RemoteStore openStore(CommandLine line) {
+        Settings settings = withCluster(line);
+        return RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
+                .mustAnswer();
+    }
+
+    private static Settings withCluster(CommandLine line) {
+        Settings settings = SettingOptions.with(SettingOptions.given(line));
+        if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
         }
-        return ClusterEngine.connect(SettingOptions.with(given));
+        return settings;
     }
 }

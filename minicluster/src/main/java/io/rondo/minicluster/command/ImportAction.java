@@ -5,9 +5,10 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.text.JsonObject;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
-import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
@@ -46,7 +47,7 @@ final class ImportAction {
                         .build());
     }
 
-    static ExitCode run(CommandLine line, Settings settings) {
+    static Printout run(CommandLine line, Settings settings) {
         String[] without = line.getOptionValues(WITHOUT);
         NamespaceImport.Options options = new NamespaceImport.Options(
                 Path.of(line.getArgList().get(1)),
@@ -58,9 +59,10 @@ final class ImportAction {
                 TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.STORAGE, secrets)) {
             long files = new NamespaceImport(coordination, rpc, bulk, settings.number(SettingKey.WRITE_QUORUM), TIMEOUT)
                     .run(options);
-            System.out.println("The store serves the exported namespace with " + files
-                    + " files. bin/ring fsck tells whether all their data is there.");
-            return ExitCode.SUCCEEDED;
+            return Printout.done(
+                    "The store serves the exported namespace with " + files
+                            + " files. bin/ring fsck tells whether all their data is there.",
+                    new JsonObject().with("files", files));
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.base.text.JsonObject;
 import io.rondo.command.Command.UsageException;
-import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
 import io.rondo.dfs.client.DirectoryAdmin;
 import io.rondo.minicluster.command.RingCommand.Action;
 import io.rondo.minicluster.command.RingCommand.Ring;
@@ -75,7 +76,7 @@ final class QuotaAction implements Action {
     }
 
     @Override
-    public ExitCode run(Ring ring) {
+    public Printout run(Ring ring) {
         DirectoryAdmin directories = ring.remote().store().directoryAdmin();
         DirectoryAdmin.Summary summary = directories.summary(path);
         if (names.isPresent() || bytes.isPresent()) {
@@ -83,11 +84,18 @@ final class QuotaAction implements Action {
             summary = directories.summary(path);
         }
         long present = summary.files() + summary.directories();
-        System.out.println(path + " holds " + summary.files() + " files and " + summary.directories() + " directories: "
-                + present + " of " + shown(summary.nameQuota()) + " names");
-        System.out.println(
-                summary.bytes() + " bytes, with replicas " + summary.space() + " of " + shown(summary.spaceQuota()));
-        return ExitCode.SUCCEEDED;
+        return Printout.done(
+                path + " holds " + summary.files() + " files and " + summary.directories() + " directories: " + present
+                        + " of " + shown(summary.nameQuota()) + " names\n" + summary.bytes() + " bytes, with replicas "
+                        + summary.space() + " of " + shown(summary.spaceQuota()),
+                new JsonObject()
+                        .with("path", path)
+                        .with("files", summary.files())
+                        .with("directories", summary.directories())
+                        .with("bytes", summary.bytes())
+                        .with("space", summary.space())
+                        .with("nameQuota", summary.nameQuota() < 0 ? null : summary.nameQuota())
+                        .with("spaceQuota", summary.spaceQuota() < 0 ? null : summary.spaceQuota()));
     }
 
     private static String shown(long quota) {

@@ -1,5 +1,6 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.base.text.JsonObject;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.NodeShares;
@@ -7,13 +8,15 @@ import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.NodeState;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Formats the store's nodes, and the distribution of slots and bytes over them, as text. */
+/** Formats the store's nodes, and the distribution of slots and bytes over them, as text and as JSON. */
 final class RingReport {
     private RingReport() {}
 
@@ -28,9 +31,80 @@ final class RingReport {
                                 && (!owns(table, node) || node.complete() >= table.ownersVersion()));
     }
 
+    /** Whether nothing needs an administrator. Chunks that are being copied do not. */
+    static boolean healthy(NamespaceReply.Ring ring) {
+        return ring.lostJournal().isEmpty()
+                && ring.skipped() == 0
+                && silent(ring).isEmpty()
+                && ring.nodes().stream()
+                        .allMatch(node -> node.health().volumeFailures().isEmpty())
+                && ring.table().nodes().stream().anyMatch(node -> node.weight() > 0);
+    }
+
+    private static List<String> silent(NamespaceReply.Ring ring) {
+        return ring.nodes().stream()
+                .filter(node -> node.state() == NodeState.LOST || node.state() == NodeState.SUSPECT)
+                .map(node -> node.node().id())
+                .toList();
+    }
+
+    /** What a store that has not settled waits for. */
+    static String awaited(NamespaceReply.Ring ring) {
+        List<RingNode> lacking = ring.nodes().stream()
+                .filter(node -> node.state() != NodeState.LOST && node.health().missing() > 0)
+                .toList();
+        return lacking.stream()
+                .min(Comparator.comparingLong(node -> node.health().freeBytes()))
+                .map(fullest -> lacking.stream()
+                                .mapToLong(node -> node.health().missing())
+                                .sum() + " chunks are still to be copied, "
+                        + fullest.health().missing() + " to " + fullest.node().id() + " with "
+                        + (fullest.health().freeBytes() >> 20)
+                        + " MiB free. A full node needs a lower bin/ring weight.")
+                .orElse("Waiting for all nodes to report.");
+    }
+
     private static boolean owns(SlotTable table, RingNode node) {
+        return weight(node, table) > 0;
+    }
+
+    private static double weight(RingNode node, SlotTable table) {
         return table.nodes().stream()
-                .anyMatch(known -> known.id().equals(node.node().id()) && known.weight() > 0);
+                .filter(known -> known.id().equals(node.node().id()))
+                .mapToDouble(NodeInfo::weight)
+                .findFirst()
+                .orElse(0);
+    }
+
+    static JsonObject document(ClusterView view, NamespaceReply.Ring ring) {
+        List<JsonObject> nodes =
+                ring.nodes().stream().map(node -> document(node, ring.table())).toList();
+        return new JsonObject()
+                .with("healthy", healthy(ring))
+                .with("settled", settled(ring))
+                .with("cluster", ring.cluster())
+                .with("masters", view.masters())
+                .with("leadingMaster", view.leadingMaster())
+                .with("namespaceLeader", view.namespaceLeader())
+                .with("replicas", ring.table().replicas())
+                .with("skipped", ring.skipped())
+                .with("lostJournal", ring.lostJournal())
+                .with("nodes", nodes);
+    }
+
+    private static JsonObject document(RingNode node, SlotTable table) {
+        return new JsonObject()
+                .with("node", node.node().id())
+                .with("address", node.node().rpc())
+                .with("rack", node.node().rack())
+                .with("state", node.state())
+                .with("weight", weight(node, table))
+                .with("chunks", node.health().chunks())
+                .with("bytes", node.health().bytes())
+                .with("freeBytes", node.health().freeBytes())
+                .with("missing", node.health().missing())
+                .with("damaged", node.health().damaged())
+                .with("volumeFailures", node.health().volumeFailures());
     }
 
     static String of(ClusterView view, NamespaceReply.Ring ring) {
@@ -71,6 +145,12 @@ final class RingReport {
                         SlotTable.SLOTS * table.replicas(),
                         moves.overIdeal()));
         line(text, "slots changing hands: %d; slots in one rack: %d", handing, racks > 1 ? oneRack : 0);
+        if (!silent(ring).isEmpty()) {
+            line(
+                    text,
+                    "silent:  %s; start again, or take off the list with bin/ring remove",
+                    String.join(", ", silent(ring)));
+        }
         if (ring.skipped() > 0) {
             line(text, "skipped: %d records of the journal, see bin/ring skipped", ring.skipped());
         }
@@ -92,11 +172,7 @@ final class RingReport {
     }
 
     private static String describe(RingNode node, SlotTable table, Map<String, Integer> places) {
-        double weight = table.nodes().stream()
-                .filter(known -> known.id().equals(node.node().id()))
-                .mapToDouble(NodeInfo::weight)
-                .findFirst()
-                .orElse(0);
+        double weight = weight(node, table);
         String state = node.state().name().toLowerCase(Locale.ROOT);
         if (node.state() == NodeState.DRAINING && node.health().chunks() == 0) {
             state = "drained";

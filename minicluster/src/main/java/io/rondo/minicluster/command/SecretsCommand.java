@@ -14,9 +14,11 @@ import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.text.JsonObject;
 import io.rondo.command.Command.UsageException;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.RemoteStore;
 import java.io.IOException;
@@ -28,8 +30,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,7 +49,10 @@ final class SecretsCommand extends ClusterCommand {
     private static final String ROW = "%-24s %-12s %-11s %s";
 
     SecretsCommand() {
-        super("secrets", "ACTION", "Makes the certificates of a cluster on several machines; see docs/security.md.");
+        super(
+                "secrets",
+                "init | daemon HOST | user NAME | list | renew [NAME] | revoke NAME | replace cluster|zookeeper",
+                "Makes the certificates of a cluster on several machines; see docs/security.md.");
     }
 
     public static void main(String[] args) {
@@ -105,13 +112,14 @@ final class SecretsCommand extends ClusterCommand {
         try {
             if (action.equals("init")) {
                 Authority.create(directory);
-                print("The authority is in " + directory
-                        + ". Back it up, and keep it off the cluster's machines.\nNext: bin/secrets"
-                        + " daemon HOST for each machine, bin/secrets user NAME for each person.");
-                return ExitCode.SUCCEEDED;
+                return print(Printout.done(
+                        "The authority is in " + directory
+                                + ". Back it up, and keep it off the cluster's machines.\nNext: bin/secrets"
+                                + " daemon HOST for each machine, bin/secrets user NAME for each person.",
+                        new JsonObject().with("authority", directory.toString())));
             }
             try (Authority authority = Authority.open(directory)) {
-                return act(authority, line);
+                return print(act(authority, line));
             }
         } catch (GeneralSecurityException | IOException e) {
             throw new RondoException(
@@ -119,7 +127,7 @@ final class SecretsCommand extends ClusterCommand {
         }
     }
 
-    private ExitCode act(Authority authority, CommandLine line) throws GeneralSecurityException, IOException {
+    private static Printout act(Authority authority, CommandLine line) throws GeneralSecurityException, IOException {
         List<String> words = line.getArgList();
         String name = words.get(words.size() - 1);
         Duration lifetime =
@@ -164,7 +172,7 @@ final class SecretsCommand extends ClusterCommand {
                 given.contains(ZOOKEEPER) || roles.contains(PeerRole.MASTER) || roles.contains(PeerRole.STORAGE));
     }
 
-    private ExitCode add(Authority authority, Holder holder, Duration lifetime)
+    private static Printout add(Authority authority, Holder holder, Duration lifetime)
             throws GeneralSecurityException, IOException {
         if (holders(authority).anyMatch(known -> known.name().equals(holder.name()))) {
             throw RondoException.user(
@@ -175,19 +183,20 @@ final class SecretsCommand extends ClusterCommand {
         return renew(authority, List.of(holder), lifetime);
     }
 
-    private ExitCode renew(Authority authority, List<Holder> holders, Duration lifetime)
+    private static Printout renew(Authority authority, List<Holder> holders, Duration lifetime)
             throws GeneralSecurityException, IOException {
+        Map<String, String> bundles = new LinkedHashMap<>();
         for (Holder holder : holders) {
-            print(authority.renew(holder, lifetime).toString());
+            bundles.put(holder.name(), authority.renew(holder, lifetime).toString());
         }
         System.err.println("Valid until " + LocalDate.now(ZoneOffset.UTC).plusDays(lifetime.toDays())
                 + ". Copy each directory to its holder, who names it with rondo.secrets. Running "
                 + "daemons notice new files by themselves.");
-        return ExitCode.SUCCEEDED;
+        return Printout.done(String.join("\n", bundles.values()), new JsonObject().with("bundles", bundles));
     }
 
-    private ExitCode list(Authority authority) throws GeneralSecurityException, IOException {
-        print(String.format(Locale.ROOT, ROW, "NAME", "STATE", "UNTIL", "ROLES"));
+    private static Printout list(Authority authority) throws GeneralSecurityException, IOException {
+        List<Row> rows = new ArrayList<>();
         Instant now = Instant.now();
         boolean anyDue = false;
         for (Authority.Issued issued : authority.bundles()) {
@@ -198,35 +207,58 @@ final class SecretsCommand extends ClusterCommand {
             if (issued.holder().zooKeeper()) {
                 roles.add(ZOOKEEPER);
             }
-            row(
+            rows.add(new Row(
                     issued.holder().name(),
                     now.isAfter(issued.expiry()) ? "expired" : due ? "expires-soon" : "valid",
                     issued.expiry(),
-                    String.join(",", roles));
+                    roles));
         }
         for (X509Certificate revoked : authority.revoked()) {
             Principal holder = Principal.of(revoked.getSubjectX500Principal());
-            row(
+            rows.add(new Row(
                     holder.name(),
                     "revoked",
                     revoked.getNotAfter().toInstant(),
-                    holder.role().label());
+                    List.of(holder.role().label())));
         }
-        return anyDue ? ExitCode.FAILED : ExitCode.SUCCEEDED;
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, ROW, "NAME", "STATE", "UNTIL", "ROLES"));
+        rows.forEach(row -> text.append('\n').append(row.text()));
+        return Printout.checked(
+                !anyDue,
+                text.toString(),
+                new JsonObject()
+                        .with("certificates", rows.stream().map(Row::document).toList()));
     }
 
-    private void row(String name, String state, Instant expiry, String roles) {
-        print(String.format(Locale.ROOT, ROW, name, state, LocalDate.ofInstant(expiry, ZoneOffset.UTC), roles));
+    private record Row(String name, String state, Instant expiry, List<String> roles) {
+        String text() {
+            return String.format(
+                    Locale.ROOT,
+                    ROW,
+                    name,
+                    state,
+                    LocalDate.ofInstant(expiry, ZoneOffset.UTC),
+                    String.join(",", roles));
+        }
+
+        JsonObject document() {
+            return new JsonObject()
+                    .with("name", name)
+                    .with("state", state)
+                    .with("until", expiry.toEpochMilli())
+                    .with("roles", roles);
+        }
     }
 
-    private ExitCode revoke(Authority authority, String name, String cluster)
+    private static Printout revoke(Authority authority, String name, String cluster)
             throws GeneralSecurityException, IOException {
         List<Address> masters = cluster.isEmpty() ? List.of() : RemoteStore.addresses(cluster);
         boolean hadZooKeeper =
                 holders(authority).anyMatch(holder -> holder.name().equals(name) && holder.zooKeeper());
         authority.revoke(name);
         if (hadZooKeeper) {
-            print(name + " keeps its access to ZooKeeper until you have done bin/secrets replace zookeeper.");
+            System.err.println(
+                    name + " keeps its access to ZooKeeper until you have done bin/secrets replace zookeeper.");
         }
         List<Address> told = tell(authority.messenger(), masters);
         if (told.isEmpty()) {
@@ -235,10 +267,11 @@ final class SecretsCommand extends ClusterCommand {
                     name + " is on the revocation list, but no daemon knows it yet. Repeat this with "
                             + "--cluster and the address of a running master, or copy the hosts' bundles " + "again.");
         }
-        print(name + " is revoked. " + told
-                + " know it, and the other daemons learn it from them within a minute. Jobs that "
-                + "run go on until you kill them.");
-        return ExitCode.SUCCEEDED;
+        return Printout.done(
+                name + " is revoked. " + told
+                        + " know it, and the other daemons learn it from them within a minute. Jobs that "
+                        + "run go on until you kill them.",
+                new JsonObject().with("revoked", name).with("told", told).with("keepsZooKeeper", hadZooKeeper));
     }
 
     /** Returns the daemons that have the list now. */
@@ -266,12 +299,13 @@ final class SecretsCommand extends ClusterCommand {
         return told;
     }
 
-    private ExitCode replace(Authority authority, boolean ofZooKeeper, Duration lifetime)
+    private static Printout replace(Authority authority, boolean ofZooKeeper, Duration lifetime)
             throws GeneralSecurityException, IOException {
         String copy = " Copy the bundles in " + authority.bundle("")
                 + (ofZooKeeper ? " to their hosts" : " to their hosts and people, let the running jobs end");
-        print(
-                switch (authority.replace(ofZooKeeper, lifetime)) {
+        var step = authority.replace(ofZooKeeper, lifetime);
+        return Printout.done(
+                switch (step) {
                     case NEW_TRUSTED ->
                         "Step 1 of 3: the bundles trust the new authority too." + copy + ", and repeat this command.";
                     case NEW_ISSUES ->
@@ -279,7 +313,7 @@ final class SecretsCommand extends ClusterCommand {
                                 + ", and repeat this command.";
                     case OLD_DISTRUSTED ->
                         "Step 3 of 3: the bundles no longer trust the old authority. Copy them once more.";
-                });
-        return ExitCode.SUCCEEDED;
+                },
+                new JsonObject().with("step", step.ordinal() + 1));
     }
 }

@@ -13,9 +13,8 @@ public final class ClassArchive {
      * does not fit.
      */
     public static List<String> flags() {
-        String root = System.getenv("RONDO_ROOT");
-        Path archive = root == null ? null : Path.of(root, ".rondo", "classes.jsa");
-        return archive != null && Files.isRegularFile(archive)
+        String archive = System.getenv("RONDO_CLASS_ARCHIVE");
+        return archive != null && Files.isRegularFile(Path.of(archive))
                 ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable", "-Xlog:all=error:stderr")
                 : List.of();
     }

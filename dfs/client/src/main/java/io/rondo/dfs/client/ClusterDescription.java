@@ -28,6 +28,12 @@ public final class ClusterDescription {
                 .toList();
     }
 
+    public static List<Address> masters(Coordination coordination) {
+        return addresses(coordination.membership().members(), Member.MASTER).stream()
+                .map(Address::parse)
+                .toList();
+    }
+
     /** Returns the cluster's feature level, after raising it if the request says so. */
     public static ClusterProtocol.Level upgrade(Coordination coordination, ClusterProtocol.Upgrade upgrade) {
         int newest = FeatureLevels.SUPPORTED.newest();

@@ -1,5 +1,6 @@
 package io.rondo.dfs.client;
 
+import io.rondo.base.config.SettingInForce;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcMethod;
 import java.util.List;
@@ -31,6 +32,27 @@ public final class ClusterProtocol {
      * @param newest the newest level that the asked process supports
      */
     public record Level(int finalised, int newest) {}
+
+    /** Tells a master the caller's settings. Without certificates, the web server calls as a client. */
+    public static final RpcMethod<DaemonSettings, Noted> ANNOUNCE_SETTINGS = new RpcMethod<>(
+            "cluster/announce-settings",
+            DaemonSettings.class,
+            Noted.class,
+            Set.of(PeerRole.MASTER, PeerRole.STORAGE, PeerRole.WORKER, PeerRole.WEB, PeerRole.CLIENT));
+
+    /** Asks a master, leading or not, for the settings that daemons have told it lately. */
+    public static final RpcMethod<Describe, AnnouncedSettings> SETTINGS =
+            new RpcMethod<>("cluster/settings", Describe.class, AnnouncedSettings.class, Set.of(PeerRole.CLIENT));
+
+    /**
+     * @param name the daemon's address, or a worker's id and host
+     * @param values of the settings that it uses; none when it stops
+     */
+    public record DaemonSettings(PeerRole role, String name, List<SettingInForce> values) {}
+
+    public record Noted() {}
+
+    public record AnnouncedSettings(List<DaemonSettings> daemons) {}
 
     /** Addresses are host:port. A leader's address is empty while there is none. */
     public record ClusterView(

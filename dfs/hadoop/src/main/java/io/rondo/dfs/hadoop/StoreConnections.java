@@ -5,7 +5,6 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.hadoop.conf.Configuration;
@@ -21,9 +20,8 @@ final class StoreConnections {
 
     /** @param holder the connection stays open until this object closes it or is garbage collected */
     static Connected open(String authority, Configuration conf, UserIdentity user, Object holder) throws IOException {
-        Path file = Path.of(System.getProperty("user.home"), ".rondo", "rondo.properties");
         try {
-            Settings settings = Settings.load(file, rondoSettings(conf));
+            Settings settings = Settings.load(Settings.file(), rondoSettings(conf));
             String cluster = ClusterAddresses.all(authority, settings.text(SettingKey.CLUSTER), conf);
             if (cluster.isEmpty()) {
                 throw new IOException(

@@ -33,12 +33,23 @@ final class StoreShell extends FsShell {
     private static final Set<String> WITH_VALUE = Set.of("-t", "-q");
 
     private static final Pattern URI = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
-    private static final int FAILED = 1;
-    private static final int BAD_USE = 2;
-    private static final int NO_CLUSTER = 3;
+    static final int FAILED = 1;
+    static final int BAD_USE = 2;
+    static final int NO_CLUSTER = 3;
 
     /** The store of the cluster that {@code rondo.cluster} names. */
     static final String STORE = "rondo:///";
+
+    private final List<EntryCommand> replacements;
+
+    StoreShell() {
+        this(List.of());
+    }
+
+    /** @param replacements run in place of Hadoop's commands of the same names */
+    StoreShell(List<EntryCommand> replacements) {
+        this.replacements = replacements;
+    }
 
     /**
      * Replaces local paths by URIs, because Hadoop's shell parses them as such: it does not find names with a space or
@@ -88,6 +99,10 @@ final class StoreShell extends FsShell {
     protected void registerCommands(CommandFactory factory) {
         factory.registerCommands(org.apache.hadoop.fs.shell.FsCommand.class);
         factory.addObject(new TextCommand(factory.getInstance("-text")), "-text");
+        for (EntryCommand command : replacements) {
+            command.setConf(getConf());
+            factory.addObject(command, "-" + command.getName());
+        }
     }
 
     /** Whether the command needs {@code rondo.cluster} or an address in a path, and has neither. */

@@ -15,6 +15,7 @@ import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
 import io.rondo.dfs.client.ClusterDescription;
+import io.rondo.dfs.client.SettingsAnnouncer;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -61,6 +62,12 @@ public final class StorageCommand extends DaemonCommand {
             System.err.println("The node stopped: none of its directories can be used any more.");
             System.exit(ExitCode.FAILED.number());
         });
+        closer.add(new SettingsAnnouncer(
+                PeerRole.STORAGE,
+                node.address().toString(),
+                settings,
+                rpc,
+                () -> ClusterDescription.masters(coordination)));
         return node.address().toString();
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * @param expected the accepted values in words, as they follow "must be"
  * @param fits tests a value; may throw the exceptions of {@link SettingValue}
  */
-record SettingRule(String expected, Predicate<String> fits) {
+record SettingRule(Type type, String expected, Predicate<String> fits) {
     static final SettingRule TEXT = new SettingRule("text", value -> true);
     static final SettingRule FLAG = new SettingRule(
             "true or false", value -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false"));
@@ -36,6 +36,25 @@ record SettingRule(String expected, Predicate<String> fits) {
                                 && Integer.parseInt(ends[0]) < Integer.parseInt(ends[1]);
             });
 
+    /** Sizes and durations have several spellings. */
+    enum Type {
+        PLAIN,
+        BYTES,
+        TIME;
+
+        Object parse(String value) {
+            return switch (this) {
+                case PLAIN -> value;
+                case BYTES -> SettingValue.bytes(value);
+                case TIME -> SettingValue.duration(value);
+            };
+        }
+    }
+
+    SettingRule(String expected, Predicate<String> fits) {
+        this(Type.PLAIN, expected, fits);
+    }
+
     static SettingRule oneOf(String... values) {
         return new SettingRule(String.join(" or ", values), List.of(values)::contains);
     }
@@ -52,14 +71,14 @@ record SettingRule(String expected, Predicate<String> fits) {
     }
 
     private static SettingRule size(long min, long max, String expected) {
-        return new SettingRule(expected, value -> {
+        return new SettingRule(Type.BYTES, expected, value -> {
             long bytes = SettingValue.bytes(value);
             return bytes >= min && bytes <= max;
         });
     }
 
     private static SettingRule duration(long minMillis, Duration max, String expected) {
-        return new SettingRule(expected, value -> {
+        return new SettingRule(Type.TIME, expected, value -> {
             Duration duration = SettingValue.duration(value);
             return duration.compareTo(Duration.ofMillis(minMillis)) >= 0 && duration.compareTo(max) <= 0;
         });

@@ -25,19 +25,25 @@ public final class Settings {
             SettingKey.BROADCAST_LIMIT,
             SettingKey.FOLD_BUFFER,
             SettingKey.OUTPUT_COMPRESSION,
+            SettingKey.REDUCERS,
             SettingKey.SPECULATION,
+            SettingKey.SPLIT_SIZE,
             SettingKey.TASK_TIMEOUT);
 
     private final EnumMap<SettingKey, String> given;
 
-    private Settings(EnumMap<SettingKey, String> given) {
+    /** The file that each value was read from, by key. */
+    private final Map<String, String> files;
+
+    private Settings(EnumMap<SettingKey, String> given, Map<String, String> files) {
+        this.files = files;
         this.given = given;
     }
 
     public static Settings of(Map<String, String> values) {
         EnumMap<SettingKey, String> given = new EnumMap<>(SettingKey.class);
         values.forEach((key, value) -> put(given, find(key), value.strip()));
-        return new Settings(given);
+        return new Settings(given, Map.of());
     }
 
     private static void put(EnumMap<SettingKey, String> given, SettingKey key, String value) {
@@ -55,13 +61,53 @@ public final class Settings {
             Properties properties = new Properties();
             try (Reader reader = Files.newBufferedReader(file)) {
                 properties.load(reader);
-            } catch (IOException e) {
+            } catch (IOException | IllegalArgumentException e) {
                 throw RondoException.user("settings-unreadable", "The settings in " + file + " cannot be read: " + e);
             }
             properties.forEach((key, value) -> all.put(key.toString(), value.toString()));
         }
-        all.putAll(values);
-        return of(all);
+        all.keySet().removeAll(values.keySet());
+        EnumMap<SettingKey, String> given;
+        try {
+            given = of(all).given;
+        } catch (RondoException e) {
+            throw new RondoException(e.kind(), e.code(), e.getMessage() + " It is set in " + file + ".", e);
+        }
+        given.putAll(of(values).given);
+        Map<String, String> files = new TreeMap<>();
+        for (String key : all.keySet()) {
+            files.put(key, file.toString());
+        }
+        return new Settings(given, files);
+    }
+
+    /**
+     * The file that the variable {@code RONDO_SETTINGS} names, or else this user's, which need not exist. Throws USER
+     * {@code settings-unreadable} if the named one is missing.
+     */
+    public static Path file() {
+        String named = System.getenv("RONDO_SETTINGS");
+        if (named == null || named.isEmpty()) {
+            return Path.of(System.getProperty("user.home"), ".rondo", "rondo.properties");
+        }
+        if (!Files.isRegularFile(Path.of(named))) {
+            throw RondoException.user(
+                    "settings-unreadable", "RONDO_SETTINGS is " + named + ", but this user finds no such file.");
+        }
+        return Path.of(named).toAbsolutePath();
+    }
+
+    /** A setting's value, and where it comes from. */
+    public SettingInForce inForce(SettingKey key) {
+        return new SettingInForce(
+                key.key(),
+                text(key),
+                given.containsKey(key) ? files.getOrDefault(key.key(), "command line") : SettingInForce.DEFAULT);
+    }
+
+    /** Whether each job has a value of its own, which is its submitter's. */
+    public static boolean isOfJobs(SettingKey key) {
+        return JOB_SETTINGS.contains(key);
     }
 
     private static SettingKey find(String key) {

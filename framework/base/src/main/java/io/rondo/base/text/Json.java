@@ -16,7 +16,9 @@ public final class Json {
 
     private static void append(StringBuilder text, Object value) {
         String comma = "";
-        if (value instanceof Map<?, ?> map) {
+        if (value instanceof JsonObject object) {
+            append(text, object.fields());
+        } else if (value instanceof Map<?, ?> map) {
             text.append('{');
             for (Map.Entry<?, ?> entry : map.entrySet()) {
                 text.append(comma).append(quote(String.valueOf(entry.getKey()))).append(':');

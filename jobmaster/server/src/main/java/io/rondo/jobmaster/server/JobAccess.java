@@ -65,6 +65,11 @@ final class JobAccess implements AutoCloseable {
                         WorkerProtocol.REPORT,
                         LogProtocol.APPEND)
                 .forEach(method -> byRoleAlone(services, method));
+        byRoleAlone(services, ClusterProtocol.ANNOUNCE_SETTINGS);
+        services.on(
+                ClusterProtocol.SETTINGS,
+                (ask, caller) -> control.asAdministrator(
+                        caller, "ListSettings", List.of(), () -> call(ClusterProtocol.SETTINGS, ask, caller)));
         return services.on(ClientProtocol.SUBMIT, this::submit)
                 .on(ClientProtocol.LIST, this::list)
                 .on(ClientProtocol.WATCH, this::watch)

@@ -171,7 +171,8 @@ public final class JobMaster implements AutoCloseable {
     }
 
     private RpcServices services(Coordination coordination) {
-        return new RpcServices()
+        return new SettingsBoard(System::nanoTime)
+                .addTo(new RpcServices())
                 .on(
                         ClusterProtocol.DESCRIBE,
                         (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination)))

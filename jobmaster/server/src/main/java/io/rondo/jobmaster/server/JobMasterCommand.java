@@ -15,6 +15,7 @@ import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
 import io.rondo.dfs.client.ClusterDescription;
 import io.rondo.dfs.client.RondoFileStore;
+import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.time.Duration;
@@ -64,6 +65,12 @@ public final class JobMasterCommand extends DaemonCommand {
                 store,
                 store.snapshots(),
                 access));
+        closer.add(new SettingsAnnouncer(
+                PeerRole.MASTER,
+                master.address().toString(),
+                settings,
+                rpc,
+                () -> ClusterDescription.masters(coordination)));
         return master.address().toString();
     }
 }

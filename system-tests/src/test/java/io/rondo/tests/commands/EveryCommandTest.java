@@ -1,0 +1,118 @@
+package io.rondo.tests.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.config.Settings;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.ProcessCluster;
+import io.rondo.minicluster.ThreadCluster;
+import io.rondo.tests.commands.CommandWalk.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Finds the commands in {@code bin/} and their actions in their help, so that a new one is tested or fails here. */
+class EveryCommandTest {
+    @TempDir
+    Path directory;
+
+    static List<String> commands() throws IOException {
+        return Commands.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void wrongUseIsRefused(String command) throws Exception {
+        assertEquals(
+                "REFUSED",
+                Commands.run(2, command + " --no-such-option").path("state").asText());
+        Commands.run(2, command + " no such action");
+        Commands.run(2, command + " -D rondo.no-such-setting=1");
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void eachActionOfTheHelpIsInTheWalk(String command) throws Exception {
+        var help = Commands.run(0, command + " --help");
+        Pattern action = Pattern.compile(command.equals("fs") ? "\\t\\[(-\\w+)" : "(?:^| \\| )([a-z][\\w-]*)");
+        Set<String> missing = action.matcher(
+                        help.path(command.equals("fs") ? "output" : "arguments").asText())
+                .results()
+                .map(found -> command + " " + found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertTrue(!missing.isEmpty()
+                || !Set.of("fs", "jobs", "ring", "secrets", "settings").contains(command));
+        CommandWalk.steps().forEach(step -> missing.remove(step.action()));
+        assertEquals(Set.of(), missing, "add them to walk.txt");
+    }
+
+    @Test
+    void eachActionPrintsOneDocumentAndHasItsExitCode() throws Exception {
+        try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
+            CommandWalk.run(CommandWalk.steps(), cluster.addresses(), directory);
+        }
+    }
+
+    @Test
+    void eachActionThatNeedsAClusterEndsWithThreeWithoutOne() throws Exception {
+        List<Step> steps = CommandWalk.steps().stream()
+                .filter(step -> step.exit() == 0)
+                .filter(step -> !step.action().matches("secrets .*|settings here|fs -(help|usage|moveFromLocal)"))
+                .map(step -> new Step(3, step.command(), step.arguments(), List.of()))
+                .toList();
+        CommandWalk.run(steps, "127.0.0.1:1", directory);
+    }
+
+    @Test
+    void aLongFileKeepsItsLettersInJson() throws Exception {
+        String text = "ä€\"😀\n".repeat(10_000);
+        Path file = Files.writeString(directory.resolve("long"), text);
+        assertEquals(
+                text, Commands.run(0, "fs -cat " + file.toUri()).path("output").asText());
+    }
+
+    @Test
+    @Tag("process")
+    void eachActionWorksWithMastersThatAreKilledFrozenAndUnknown() throws Exception {
+        Settings settings = Settings.of(Map.of("rondo.task-heap", "128m"));
+        try (ProcessCluster cluster =
+                ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 3, 1, 1, settings))) {
+            List<String> masters = List.of(cluster.addresses().split(","));
+            Commands.run(0, "jobs list --cluster " + cluster.addresses()); // waits for a leader
+            int leader = masters.indexOf(Commands.run(0, "ring status --cluster " + cluster.addresses())
+                    .path("leadingMaster")
+                    .asText());
+            int frozen = (leader + 1) % 3;
+            long pid = cluster.processes().get("master-" + frozen).pid();
+            assertEquals(
+                    0,
+                    new ProcessBuilder("bash", "-c", "kill -STOP " + pid)
+                            .start()
+                            .waitFor());
+            try {
+                cluster.kill("master-" + leader);
+                String worstOrder = String.join(
+                        ",",
+                        "nowhere.invalid:7000",
+                        masters.get(leader),
+                        masters.get(frozen),
+                        masters.get((leader + 2) % 3));
+                CommandWalk.run(CommandWalk.steps(), worstOrder, directory);
+            } finally {
+                cluster.kill("master-" + frozen);
+            }
+        }
+    }
+}
