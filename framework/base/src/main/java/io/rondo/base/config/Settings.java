@@ -25,6 +25,7 @@ public final class Settings {
             SettingKey.BROADCAST_LIMIT,
             SettingKey.FOLD_BUFFER,
             SettingKey.OUTPUT_COMPRESSION,
+            SettingKey.QUEUE,
             SettingKey.REDUCERS,
             SettingKey.SPECULATION,
             SettingKey.SPLIT_SIZE,

@@ -196,9 +196,7 @@ final class JobAccess implements AutoCloseable {
                 job.finished(),
                 job.maps(),
                 job.reduces(),
-                null,
-                "",
-                Map.of());
+                null, "", Map.of(), List.of(), job.queue(), job.waiting());
     }
 
     /** A submitter asks every second, so only refusals are recorded. */

@@ -159,6 +159,8 @@ public final class ClientProtocol {
      * @param failure null unless the job failed or is failing
      * @param counters of a running job those so far
      * @param stages in the order of the submission; empty in lists, and for jobs that ended under earlier versions
+     * @param queue the name of the job's queue
+     * @param waiting null if the job waits for nothing; a change of it does not raise the version
      */
     public record JobStatus(
             String job,
@@ -173,7 +175,18 @@ public final class ClientProtocol {
             Failure failure,
             String note,
             Map<String, Long> counters,
-            List<StageStatus> stages) {
+            List<StageStatus> stages, String queue, JobWait waiting) {
+
+/** Earlier versions name no queue. */
+public JobStatus {
+queue = queue == null || queue.isEmpty() ? QueueRule.personal(user) : queue;
+}
+
+/** The status of a job in its user's queue that waits for nothing. */
+public JobStatus(String job, long version, String name, String user, JobState state, long submitted, long finished, StageProgress maps, StageProgress reduces, Failure failure, String note, Map<String, Long> counters, List<StageStatus> stages) {
+this(job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters, stages, "", null);
+}
+
         /** A status that names no stages. */
         public JobStatus(
                 String job,
@@ -201,7 +214,7 @@ public final class ClientProtocol {
         /** The form for lists: the stages of a thousand jobs may not fit into a message. */
         public JobStatus withoutStages() {
             return new JobStatus(
-                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters);
+                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters, List.of(), queue, waiting);
         }
     }
 
