@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.base.config.SettingKey;
 import java.nio.file.Path;
 
 /**
@@ -16,6 +17,11 @@ public interface JobOptions<T> {
 
     /** Adds a setting, like {@code -D}: of the engine if its name begins with {@code rondo.}, else of the program. */
     T setting(String name, String value);
+
+    /** Submits to a named queue instead of the user's own, like {@code --queue}. Without a cluster it has no effect. */
+    default T queue(String name) {
+        return setting(SettingKey.QUEUE.key(), name);
+    }
 
     /** Replaces outputs that exist, at the moment of the commit. */
     T overwrite();

@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -66,7 +67,7 @@ public final class EmbeddedEngine extends ForwardingEngine {
         if (unfinished.size() >= MAX_UNWATCHED) {
             unfinished.removeIf(this::hasEnded);
         }
-        PreparedJob prepared = super.prepare(request);
+        PreparedJob prepared = super.prepare(request.without(SettingKey.QUEUE)); // it has no named queues
         return new PreparedJob(prepared.outputs(), () -> {
             String job = prepared.start().get();
             unfinished.add(job);

@@ -167,7 +167,7 @@ class JobHistoryTest {
                     .findFirst()
                     .orElseThrow();
             ByteBuffer file = ByteBuffer.wrap(store.readAll(path));
-            assertEquals(FeatureLevels.mark(1), file.getInt());
+            assertEquals(FeatureLevels.mark(FeatureLevels.SUPPORTED.newest()), file.getInt());
             write(store, path, file); // without the level
             assertEquals(told, cluster.jobs().show(job));
             write(store, path, file.putInt(0, FeatureLevels.mark(1_000)).rewind());

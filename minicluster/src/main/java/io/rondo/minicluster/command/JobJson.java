@@ -13,6 +13,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.JobWait;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,14 @@ final class JobJson {
         fields.put("job", status.job());
         fields.put("name", status.name());
         fields.put("user", status.user());
+        fields.put("queue", status.queue());
         fields.put("state", status.state());
+        if (status.waiting() != null) {
+            JobWait wait = status.waiting();
+            fields.put(
+                    "waiting",
+                    new TreeMap<>(Map.of("reason", wait.reason(), "tasks", wait.tasks(), "text", wait.text())));
+        }
         fields.put("submitted", status.submitted());
         fields.put("finished", status.finished());
         fields.put("maps", progress(status.maps()));

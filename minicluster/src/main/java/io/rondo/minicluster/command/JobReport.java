@@ -94,6 +94,7 @@ final class JobReport {
                             + job.reduces().done() + "/" + job.reduces().tasks() + " red.",
                     job.user(),
                     job.name()));
+            append(text, "  ", WaitNotice.text(job.waiting()));
         }
         for (SetAsideJob job : list.setAside()) {
             text.append(String.format(
@@ -123,6 +124,11 @@ final class JobReport {
         text.append("\nstate:     ").append(ProgressDisplay.word(status.state()));
         append(text, "note:      ", status.note());
         text.append("\nuser:      ").append(status.user());
+        text.append("\nqueue:     ").append(status.queue());
+        append(
+                text,
+                "waits for: ",
+                status.waiting() == null ? "" : status.waiting().text());
         text.append("\nsubmitted: ").append(time(status.submitted()));
         if (status.finished() > 0) {
             text.append("\nfinished:  ").append(time(status.finished()));

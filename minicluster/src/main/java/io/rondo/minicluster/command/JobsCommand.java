@@ -30,7 +30,8 @@ final class JobsCommand extends ClusterCommand {
     private static final Set<String> ALONE = Set.of("list", "workers");
     private static final Set<String> WITH_NAME = Set.of("show", "why", "wait", "kill", "remove", "drain", "undrain");
     private static final String ACTIONS =
-            "list | show JOB | why JOB | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER";
+            "list | show JOB | why JOB | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER | "
+                    + QueueAction.USAGE;
 
     JobsCommand() {
         super(
@@ -42,7 +43,9 @@ final class JobsCommand extends ClusterCommand {
                         + " or gives up the sinks that keep a job from ending."
                         + " workers lists the workers. drain lets a worker"
                         + " finish its tasks and hand over its map outputs,"
-                        + " so that it can be stopped; undrain gives it work again.");
+                        + " so that it can be stopped; undrain gives it work again."
+                        + " queue lists the queues; administrators give them share=N, limit=N, priority=N and"
+                        + " submitters=NAME,@GROUP, or load all from a file with one on each line.");
     }
 
     public static void main(String[] args) {
@@ -65,6 +68,9 @@ final class JobsCommand extends ClusterCommand {
     protected ExitCode run(CommandLine line) throws InterruptedException {
         List<String> words = line.getArgList();
         String verb = words.isEmpty() ? "" : words.get(0);
+        if (verb.equals("queue")) {
+            return queue(line, new QueueAction(words.subList(1, words.size())));
+        }
         boolean known = ALONE.contains(verb) && words.size() == 1 || WITH_NAME.contains(verb) && words.size() == 2;
         if (!known) {
             throw new UsageException("Unknown action. Use one of: " + ACTIONS + ".", null);
@@ -117,6 +123,13 @@ final class JobsCommand extends ClusterCommand {
             if (json && Set.of("remove", "drain", "undrain").contains(verb)) {
                 print(Json.of(Map.of("done", verb + " " + words.get(1))));
             }
+        }
+        return ExitCode.SUCCEEDED;
+    }
+
+    private ExitCode queue(CommandLine line, QueueAction action) {
+        try (ClusterEngine connection = connect(line)) {
+            print(action.run(connection.jobs(), line.hasOption("json")));
         }
         return ExitCode.SUCCEEDED;
     }

@@ -4,6 +4,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
+import io.rondo.jobmaster.client.protocol.JobWait;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,8 @@ import java.util.Map;
  */
 final class ProgressDisplay {
     private static final int BAR = 24;
+    private static final String NO_WRAP = "\u001b[?7l";
+    private static final String WRAP = "\u001b[?7h";
     /** Without a terminal, a line is printed each time a stage has advanced by this much. */
     private static final int STEP_PERCENT = 20;
 
@@ -27,6 +30,10 @@ final class ProgressDisplay {
     private String lastNote = "";
     private final Throughput throughput = new Throughput();
     private boolean barShown;
+    private final WaitNotice notice = new WaitNotice();
+
+    /** What the last line said that the job waits for; null if nothing. */
+    private JobWait.Reason lastReason;
 
     ProgressDisplay(PrintStream out, boolean terminal, boolean quiet) {
         this.out = out;
@@ -35,15 +42,22 @@ final class ProgressDisplay {
     }
 
     void show(JobStatus status) {
+        show(status, System.nanoTime());
+    }
+
+    void show(JobStatus status, long nanos) {
         if (quiet) {
             return;
         }
+        String wait = notice.lasting(status.waiting(), nanos);
         if (terminal) {
-            out.print("\r\u001b[K" + bars(status) + throughput.since(status, System.nanoTime()));
+            String moving = bars(status) + throughput.since(status, nanos);
+            // A line that wraps cannot be written over, so percentages replace the bars beside a wait.
+            out.print("\r\u001b[K" + (wait.isEmpty() ? moving : NO_WRAP + percents(status) + "; " + wait + WRAP));
             out.flush();
             barShown = true;
         } else {
-            line(status);
+            line(status, wait);
         }
         String note = status.note() == null ? "" : status.note();
         if (!note.isEmpty() && !note.equals(lastNote)) {
@@ -60,23 +74,29 @@ final class ProgressDisplay {
         }
     }
 
-    private void line(JobStatus status) {
+    private void line(JobStatus status, String wait) {
         List<StageStatus> stages = ShownStages.current(status);
         boolean moved = stages.stream()
                 .anyMatch(stage -> percent(stage.progress()) - lastPercents.getOrDefault(stage.name(), -STEP_PERCENT)
                         >= STEP_PERCENT);
-        if (status.state() != lastState || moved) {
-            List<String> parts = new ArrayList<>();
-            if (ShownStages.several(status)) {
-                parts.add(ShownStages.count(status));
-            }
-            for (StageStatus stage : stages) {
-                parts.add(stage.name() + " " + percent(stage.progress()) + "%");
-                lastPercents.put(stage.name(), percent(stage.progress()));
-            }
-            out.println(status.job() + " " + word(status.state()) + ": " + String.join(", ", parts));
+        JobWait.Reason reason = wait.isEmpty() ? null : status.waiting().reason();
+        if (status.state() != lastState || moved || reason != null && reason != lastReason) {
+            stages.forEach(stage -> lastPercents.put(stage.name(), percent(stage.progress())));
+            out.println(percents(status) + (wait.isEmpty() ? "" : "; " + wait));
             lastState = status.state();
+            lastReason = reason;
         }
+    }
+
+    private static String percents(JobStatus status) {
+        List<String> parts = new ArrayList<>();
+        if (ShownStages.several(status)) {
+            parts.add(ShownStages.count(status));
+        }
+        for (StageStatus stage : ShownStages.current(status)) {
+            parts.add(stage.name() + " " + percent(stage.progress()) + "%");
+        }
+        return status.job() + " " + word(status.state()) + ": " + String.join(", ", parts);
     }
 
     private static String bars(JobStatus status) {

@@ -61,6 +61,8 @@ public final class SubmitCommand extends Command {
         options.addOption(option("libjars", "JARS", "jars that the program needs, separated by commas"));
         options.addOption(
                 option("files", "FILES", "files that tasks open with TaskContext.file(name), separated by commas"));
+        options.addOption(
+                option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("quiet", null, "print nothing but errors"));
         options.addOption(jsonOption());
@@ -97,6 +99,9 @@ public final class SubmitCommand extends Command {
         divideSettings(line, engine, job);
         if (line.hasOption("cluster")) {
             engine.put("rondo.cluster", line.getOptionValue("cluster"));
+        }
+        if (line.hasOption("queue")) {
+            engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
         }
         if (line.hasOption("detach") && !SettingOptions.with(engine).has(SettingKey.CLUSTER)) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);

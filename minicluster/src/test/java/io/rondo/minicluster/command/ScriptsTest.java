@@ -1,5 +1,6 @@
 package io.rondo.minicluster.command;
 
+import static io.rondo.minicluster.Conditions.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,9 +33,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output of commands for scripts, with programs that print too. */
 class ScriptsTest {
@@ -142,6 +145,82 @@ class ScriptsTest {
         assertTrue(Files.readString(output.resolve("_SUCCESS")).contains("\"my.lines.all\": 3"), "counted by maps");
         assertExit(ExitCode.BAD_USE, new SubmitCommand(), submit);
         assertOneDocument("\"code\":\"output-exists\"");
+    }
+
+    @Test
+    @Timeout(120)
+    void aJobWaitsInAQueueFromAFileUntilItsLimitIsRaised() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("queues"),
+                "\uFEFF# ours\r\n\nnight share=2 limit=0 # closed\nother submitters=nobody\n");
+        assertJobsExit(ExitCode.SUCCEEDED, "queue", "load", file.toString());
+        assertOneDocument("\"queue\":\"night\",\"share\":2,\"limit\":0");
+        assertEquals(ExitCode.BAD_USE, submitTo("nite"));
+        assertOneDocument("no-such-queue");
+        assertEquals(ExitCode.BAD_USE, submitTo("other"));
+        assertOneDocument("access-denied");
+        assertEquals(ExitCode.SUCCEEDED, submitTo("night"));
+        String job = lines.get(0).replaceAll(".*\"(j\\d+-\\d+)\".*", "$1");
+
+        until("the job says why it waits", () -> {
+            run(new JobsCommand(), "--cluster", cluster.addresses(), "list");
+            return lines.contains("  waits for its queue: night has a limit of 0 slots");
+        });
+        assertJobsExit(ExitCode.SUCCEEDED, "show", job);
+        assertOneDocument("\"reason\":\"QUEUE_LIMIT\"");
+        assertJobsExit(ExitCode.BAD_USE, "queue", "remove", "night");
+        assertJobsExit(ExitCode.SUCCEEDED, "queue", "set", "night", "limit=1");
+        assertJobsExit(ExitCode.SUCCEEDED, "wait", job);
+        assertJobsExit(ExitCode.SUCCEEDED, "queue", "remove", "night");
+        assertJobsExit(ExitCode.BAD_USE, "queue", "remove", "night");
+    }
+
+    private ExitCode submitTo(String queue) {
+        return run(
+                new SubmitCommand(),
+                "--cluster",
+                cluster.addresses(),
+                "--json",
+                "--detach",
+                "--queue",
+                queue,
+                jar.toString(),
+                Talkative.class.getName(),
+                "file:" + directory + "/good",
+                "rondo:/queued");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a",
+                "share=2",
+                "b shares=2",
+                "b share=0",
+                "b limit=-1",
+                "b limit=50%",
+                "b limit=1 limit=2",
+                "b priority=101",
+                "b submitters=",
+                "user.ann submitters=eve"
+            })
+    void aBadLineOfQueuesIsRefusedWithItsNumber(String bad) throws IOException {
+        Path file = Files.writeString(directory.resolve("bad-queues"), "a\n" + bad);
+        assertJobsExit(ExitCode.BAD_USE, "queue", "load", file.toString());
+        assertOneDocument("bad-queues, line 2: ");
+    }
+
+    @Test
+    void aJobInThisProcessIgnoresItsQueue() {
+        assertExit(
+                ExitCode.SUCCEEDED,
+                new SubmitCommand(),
+                "--queue",
+                "night",
+                jar.toString(),
+                Talkative.class.getName(),
+                directory + "/good",
+                directory + "/unqueued");
     }
 
     @Test

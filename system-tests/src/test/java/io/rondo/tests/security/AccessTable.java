@@ -32,6 +32,7 @@ import io.rondo.dfs.protocol.UserIdentity;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.worker.shuffle.ShuffleRequest;
@@ -247,7 +248,8 @@ final class AccessTable implements AutoCloseable {
                 RevocationExchange.class,
                 WorkerProtocol.class,
                 ClientProtocol.class,
-                LogProtocol.class)) {
+                LogProtocol.class,
+                QueueProtocol.class)) {
             for (Field field : protocol.getFields()) {
                 if (field.get(null) instanceof RpcMethod<?, ?> method) {
                     methods.add(method);

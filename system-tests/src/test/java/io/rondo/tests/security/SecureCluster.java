@@ -275,14 +275,19 @@ final class SecureCluster implements AutoCloseable {
     }
 
     JobSubmission prepare(String person, Class<? extends Program> program, String... arguments) {
+        return prepare(person, Map.of(), program, arguments);
+    }
+
+    JobSubmission prepare(
+            String person, Map<String, String> settings, Class<? extends Program> program, String... arguments) {
         try (LoadedProgram loaded = LoadedProgram.load(List.of(), program.getName())) {
             return new JobPreparation(store(person), new Storages(store(person))::of, new PathResolution(false))
                     .prepare(JobPreparation.Request.of(
                             loaded,
                             List.of(arguments),
                             List.of(),
-                            Map.of("rondo.reducers", "1"),
-                            Settings.of(Map.of()),
+                            settings,
+                            Settings.of(Map.of("rondo.reducers", "1")),
                             true));
         }
     }

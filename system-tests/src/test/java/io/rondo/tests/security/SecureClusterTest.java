@@ -46,6 +46,8 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.worker.shuffle.ShuffleRequest;
@@ -141,6 +143,23 @@ class SecureClusterTest {
         JobStatus job = cluster.runJob("ann", cluster.prepare("ann", SinkJob.class));
         assertEquals(JobState.SUCCEEDED, job.state(), job::toString);
         assertTrue(job.note().matches(cluster.isolating ? ".*users:( 87000\\d){3}" : ".*users:( \\d+){3}"), job.note());
+    }
+
+    @Test
+    void aQueueKnowsItsSubmittersByTheirCertificatesAndGroups() {
+        QueueRule rule = QueueRule.parse(List.of("etl", "submitters=ann,@supergroup"));
+        cluster.jobs("admin").changeQueues(new QueueProtocol.ChangeQueues(List.of(rule), List.of(), false));
+
+        assertDenied(() -> cluster.jobs("eve").submit(inQueue("eve", "etl").by("ann", "")));
+        assertDenied(() -> cluster.jobs("eve").submit(inQueue("eve", "user.ann").by("ann", "")));
+        for (String person : List.of("ann", "admin")) {
+            kill(cluster.jobs(person).submit(inQueue(person, "etl")));
+        }
+    }
+
+    private static JobSubmission inQueue(String person, String queue) {
+        return cluster.prepare(
+                person, Map.of("rondo.queue", queue), ShellJob.class, "true", "rondo:/" + person + "/queued");
     }
 
     @Test

@@ -45,6 +45,10 @@ final class JournaledJobs {
 
     private final Map<String, Set<Integer>> skipped = new HashMap<>();
     private final Map<String, Set<AttemptId>> running = new HashMap<>();
+
+    /** The highest limit that each named queue has had. */
+    private final Map<String, Integer> limits = new HashMap<>();
+
     private long secondAttempts;
     private long outputsLost;
 
@@ -107,6 +111,8 @@ final class JournaledJobs {
             ended(session, ended);
         } else if (record instanceof JobRecord.MapLost lost) {
             lost(session, lost);
+        } else if (record instanceof JobRecord.QueuesChanged changed) {
+            changed.rules().forEach(rule -> limits.merge(rule.name(), rule.limit(), Math::max));
         }
     }
 
@@ -123,6 +129,17 @@ final class JournaledJobs {
         Set<AttemptId> ofTask = running.computeIfAbsent(task(id), key -> new HashSet<>());
         require(ofTask.add(id) && ofTask.size() <= 2, "too many attempts of one task: " + ofTask);
         secondAttempts += ofTask.size() - 1;
+        limits.forEach(this::checkLimit);
+    }
+
+    /** Only maps are counted, since a reduce may share its slot. */
+    private void checkLimit(String queue, int limit) {
+        List<AttemptId> maps = running.values().stream()
+                .flatMap(Set::stream)
+                .filter(id -> id.kind() == StageKind.MAP && states.get(id.job()) == JobState.RUNNING)
+                .filter(id -> submissions.get(id.job()).queue().equals(queue))
+                .toList();
+        require(maps.size() <= limit, maps + " run in " + queue + ", whose limit is " + limit);
     }
 
     private void done(AttemptId id) {

@@ -6,7 +6,10 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.server.core.JobCommand;
+import java.util.List;
 
 /** Submits one job, perhaps kills it, and waits for its end. After a crash it submits the same job again. */
 final class SimulatedClient extends SimulatedDaemon {
@@ -35,7 +38,7 @@ final class SimulatedClient extends SimulatedDaemon {
     @Override
     void begin() {
         masters = new SimulatedLeaderClient<>(this, world.masters);
-        after(submitsAt - simulation.now(), this::submit);
+        after(submitsAt - simulation.now(), QueueRule.isPersonal(submission.queue()) ? this::submit : this::setQueue);
         if (kills) {
             between(1_000, 2 * MAX_DELAY_MILLIS, this::kill);
         }
@@ -44,6 +47,21 @@ final class SimulatedClient extends SimulatedDaemon {
     @Override
     void ended() {
         // the job continues
+    }
+
+    /** A leader that had lost the acknowledged rule would refuse the job. */
+    private void setQueue() {
+        QueueRule rule = new QueueRule(
+                submission.queue(), 1 + simulation.below(3), 1 + simulation.below(2), simulation.below(3) - 1, "u,v");
+        JobCommand change =
+                new JobCommand.ChangeQueues(new QueueProtocol.ChangeQueues(List.of(rule), List.of(), false));
+        masters.call(TIMEOUT_MILLIS, master -> master.ask(change)).whenComplete(watched((answer, failure) -> {
+            if (failure == null) {
+                between(1, 5_000, this::submit);
+            } else {
+                again(failure, this::setQueue);
+            }
+        }));
     }
 
     private void submit() {

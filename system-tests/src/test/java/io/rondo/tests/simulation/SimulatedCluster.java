@@ -151,7 +151,17 @@ final class SimulatedCluster {
         String name = simulation.onceIn(12) ? POISONED : "good";
         ProgramCode code = new ProgramCode("P", List.of(), List.of());
         return new JobSubmission(
-                id, name, "u", code, "f", JobSubmission.fileOf(id), maps, reduces, targets, Map.of(), stages);
+                id,
+                name,
+                simulation.onceIn(2) ? "u" : "v",
+                code,
+                "f",
+                JobSubmission.fileOf(id),
+                maps,
+                reduces,
+                targets,
+                Map.of("rondo.queue", simulation.onceIn(3) ? "team" : ""),
+                stages);
     }
 
     /** Whether a task of the job always fails. */

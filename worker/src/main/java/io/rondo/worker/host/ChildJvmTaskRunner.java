@@ -48,6 +48,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private final ScheduledExecutorService renewals =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-certificates"));
     private final Optional<JobCertificates> certificates;
+    private final IdleJobs idle;
     private boolean closed;
 
     /**
@@ -69,6 +70,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.scratch = scratch;
         this.memoryBytes = Math.min(memoryBytes, (long) (processes.heapBytes() * ENGINE_SHARE));
         this.slots = slots;
+        this.idle = new IdleJobs(slots);
         this.outputs = outputs;
         if (certificates.isPresent()) {
             renewals.scheduleWithFixedDelay(
@@ -81,6 +83,25 @@ public final class ChildJvmTaskRunner implements TaskRunner {
 
     @Override
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt) {
+        String job = attempt.id().job();
+        try {
+            begin(job);
+            return runInProcess(assignment, submission, attempt);
+        } finally {
+            synchronized (this) {
+                idle.end(job);
+            }
+        }
+    }
+
+    /** A job whose process is ended keeps its files and its system user, and gets a new process for its next attempt. */
+    private synchronized void begin(String job) {
+        for (String other : idle.begin(job)) {
+            Optional.ofNullable(byJob.get(other)).ifPresent(ChildProcess::close);
+        }
+    }
+
+    private Report runInProcess(Assignment assignment, JobSubmission submission, RunningAttempt attempt) {
         ChildProcess process;
         try {
             process = process(attempt, submission, bundle(attempt.id().job()));
@@ -158,6 +179,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         ChildProcess process;
         synchronized (this) {
             process = byJob.remove(job);
+            idle.forget(job);
         }
         certificates.ifPresent(all -> all.forget(job));
         if (process != null) {

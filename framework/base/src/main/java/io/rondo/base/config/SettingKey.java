@@ -134,8 +134,12 @@ public enum SettingKey {
             SettingRule.TEXT,
             "Compression of text outputs if the program does not choose one: gzip, bzip2, zstd or none."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
-    QUEUE("rondo.queue", "", SettingRule.TEXT, "The queue of a job, if not its submitter's own; bin/jobs queue lists the queues."),
-SPECULATION(
+    QUEUE(
+            "rondo.queue",
+            "",
+            SettingRule.TEXT,
+            "The queue of a job, if not its submitter's own; bin/jobs queue lists the queues."),
+    SPECULATION(
             "rondo.speculation",
             "true",
             SettingRule.FLAG,

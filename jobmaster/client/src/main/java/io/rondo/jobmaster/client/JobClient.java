@@ -1,6 +1,5 @@
 package io.rondo.jobmaster.client;
 
-import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
@@ -16,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -182,20 +182,20 @@ public final class JobClient {
     }
 
     /** The queues with their rules and their use of slots. */
-public QueueProtocol.QueueList queues() {
-return calls.call(QueueProtocol.LIST, new QueueProtocol.ListQueues(), TIMEOUT);
-}
+    public QueueProtocol.QueueList queues() {
+        return calls.call(QueueProtocol.LIST, new QueueProtocol.ListQueues(), TIMEOUT);
+    }
 
-/**
+    /**
      * Changes the rules of queues, also for jobs that run. Throws USER {@code access-denied} unless an administrator
      * calls, {@code bad-queue} for a rule that is not valid, and {@code queue-in-use} if a named queue with unfinished
      * jobs would be removed.
      */
-public void changeQueues(QueueProtocol.ChangeQueues change) {
-calls.call(QueueProtocol.CHANGE, change, TIMEOUT);
-}
+    public void changeQueues(QueueProtocol.ChangeQueues change) {
+        calls.call(QueueProtocol.CHANGE, change, TIMEOUT);
+    }
 
-/** Kills a job in the name of this process's user. A job that is already committed stays committed. */
+    /** Kills a job in the name of this process's user. A job that is already committed stays committed. */
     public JobStatus kill(String job, String reason) {
         return calls.call(
                 ClientProtocol.KILL, new ClientProtocol.KillJob(job, reason, System.getProperty("user.name")), TIMEOUT);

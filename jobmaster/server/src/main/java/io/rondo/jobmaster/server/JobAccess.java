@@ -19,6 +19,8 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -40,6 +42,7 @@ import java.util.stream.Stream;
  */
 final class JobAccess implements AutoCloseable {
     private static final int THREADS = 4;
+    private static final int MAX_AUDITED_QUEUES = 20;
 
     /** Workers renew these certificates every few minutes, so a job survives a day without a master. */
     private static final Duration TASK_LIFETIME = Duration.ofDays(1);
@@ -63,7 +66,8 @@ final class JobAccess implements AutoCloseable {
                         ClientProtocol.WORKERS,
                         WorkerProtocol.POLL,
                         WorkerProtocol.REPORT,
-                        LogProtocol.APPEND)
+                        LogProtocol.APPEND,
+                        QueueProtocol.LIST)
                 .forEach(method -> byRoleAlone(services, method));
         byRoleAlone(services, ClusterProtocol.ANNOUNCE_SETTINGS);
         services.on(
@@ -74,6 +78,7 @@ final class JobAccess implements AutoCloseable {
                 .on(ClientProtocol.LIST, this::list)
                 .on(ClientProtocol.WATCH, this::watch)
                 .on(LogProtocol.READ, this::readLogs)
+                .on(QueueProtocol.CHANGE, this::changeQueues)
                 .on(
                         ClientProtocol.PROFILE,
                         (show, caller) -> asOwner(
@@ -132,6 +137,19 @@ final class JobAccess implements AutoCloseable {
 
     private <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Caller caller) {
         return unchecked.handler(method).handle(request, caller).toCompletableFuture();
+    }
+
+    private CompletableFuture<WorkerProtocol.Acknowledged> changeQueues(
+            QueueProtocol.ChangeQueues change, Caller caller) {
+        List<String> names = Stream.concat(change.set().stream().map(QueueRule::name), change.remove().stream())
+                .map(String::valueOf)
+                .limit(MAX_AUDITED_QUEUES)
+                .toList();
+        return control.asAdministrator(
+                caller,
+                change.replace() ? "ReplaceQueues" : "ChangeQueues",
+                names,
+                () -> call(QueueProtocol.CHANGE, change, caller));
     }
 
     private static List<String> target(String name) {
@@ -196,7 +214,12 @@ final class JobAccess implements AutoCloseable {
                 job.finished(),
                 job.maps(),
                 job.reduces(),
-                null, "", Map.of(), List.of(), job.queue(), job.waiting());
+                null,
+                "",
+                Map.of(),
+                List.of(),
+                job.queue(),
+                job.waiting());
     }
 
     /** A submitter asks every second, so only refusals are recorded. */

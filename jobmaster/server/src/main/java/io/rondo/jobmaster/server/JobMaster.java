@@ -14,6 +14,7 @@ import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
+import io.rondo.base.security.Groups;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Wire;
@@ -29,6 +30,8 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.FinishedJob;
@@ -40,6 +43,7 @@ import io.rondo.jobmaster.server.core.JobIds;
 import io.rondo.jobmaster.server.core.JobRecord;
 import io.rondo.jobmaster.server.core.StoreJob;
 import io.rondo.jobmaster.server.logs.TaskLogs;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +76,7 @@ public final class JobMaster implements AutoCloseable {
     private final JobLookup lookup;
     private final TaskLogs logs;
     private final JobProfiles profiles;
+    private final Groups groups;
     private final Address address;
     /**
      * The longest time for which a worker's poll waits. The worker sends nothing meanwhile, so this must be less than
@@ -94,6 +99,7 @@ public final class JobMaster implements AutoCloseable {
         storeEffects =
                 new StoreEffects(store, coordination, Runtime.getRuntime().maxMemory());
         longestPoll = settings.workerTimeout().toMillis() / 3;
+        groups = control.groups();
         parts.add(timer::shutdownNow);
         parts.add(storeWork);
         history = new JobHistory(store, coordination::level);
@@ -226,6 +232,13 @@ public final class JobMaster implements AutoCloseable {
                         (request, caller) ->
                                 status(request.job()).thenCompose(job -> logs.read(job, request, caller.gone())))
                 .on(
+                        QueueProtocol.LIST,
+                        (request, caller) -> ask(caller, new JobCommand.ListQueues(), QueueProtocol.QueueList.class))
+                .on(
+                        QueueProtocol.CHANGE,
+                        (request, caller) ->
+                                ask(caller, new JobCommand.ChangeQueues(request), WorkerProtocol.Acknowledged.class))
+                .on(
                         WorkerProtocol.POLL,
                         (request, caller) -> workerPolls.ask(
                                 request.worker(),
@@ -262,8 +275,15 @@ public final class JobMaster implements AutoCloseable {
         return term.map(leading -> lookup.lastNumber(leading.epoch()))
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))
-                .thenCompose(
-                        last -> ask(caller, new JobCommand.Submit(submission, last), ClientProtocol.Submitted.class));
+                .thenCombine(groupsFor(submission), (last, names) -> new JobCommand.Submit(submission, last, names))
+                .thenCompose(submit -> ask(caller, submit, ClientProtocol.Submitted.class));
+    }
+
+    /** Finding groups may start a process, so it is done only where they can matter. */
+    private CompletableFuture<List<String>> groupsFor(JobSubmission submission) {
+        return submission.user() == null || QueueRule.isPersonal(submission.queue())
+                ? CompletableFuture.completedFuture(List.of())
+                : groups.of(submission.user());
     }
 
     private CompletableFuture<ClientProtocol.JobList> list(ClientProtocol.ListJobs request, Caller caller) {

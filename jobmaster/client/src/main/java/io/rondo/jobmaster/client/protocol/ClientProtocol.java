@@ -175,17 +175,34 @@ public final class ClientProtocol {
             Failure failure,
             String note,
             Map<String, Long> counters,
-            List<StageStatus> stages, String queue, JobWait waiting) {
+            List<StageStatus> stages,
+            String queue,
+            JobWait waiting) {
 
-/** Earlier versions name no queue. */
-public JobStatus {
-queue = queue == null || queue.isEmpty() ? QueueRule.personal(user) : queue;
-}
+        /** Earlier versions name no queue. */
+        public JobStatus {
+            queue = queue == null || queue.isEmpty() ? QueueRule.personal(user) : queue;
+        }
 
-/** The status of a job in its user's queue that waits for nothing. */
-public JobStatus(String job, long version, String name, String user, JobState state, long submitted, long finished, StageProgress maps, StageProgress reduces, Failure failure, String note, Map<String, Long> counters, List<StageStatus> stages) {
-this(job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters, stages, "", null);
-}
+        /** The status of a job in its user's queue that waits for nothing. */
+        public JobStatus(
+                String job,
+                long version,
+                String name,
+                String user,
+                JobState state,
+                long submitted,
+                long finished,
+                StageProgress maps,
+                StageProgress reduces,
+                Failure failure,
+                String note,
+                Map<String, Long> counters,
+                List<StageStatus> stages) {
+            this(
+                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters,
+                    stages, "", null);
+        }
 
         /** A status that names no stages. */
         public JobStatus(
@@ -214,7 +231,8 @@ this(job, version, name, user, state, submitted, finished, maps, reduces, failur
         /** The form for lists: the stages of a thousand jobs may not fit into a message. */
         public JobStatus withoutStages() {
             return new JobStatus(
-                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters, List.of(), queue, waiting);
+                    job, version, name, user, state, submitted, finished, maps, reduces, failure, note, counters,
+                    List.of(), queue, waiting);
         }
     }
 

@@ -113,12 +113,12 @@ public record JobSubmission(
     }
 
     /** The name of the job's queue: the one that its settings name, or else its user's own. */
-public String queue() {
-String named = settings.getOrDefault(SettingKey.QUEUE.key(), "");
-return named.isEmpty() ? QueueRule.personal(user) : named;
-}
+    public String queue() {
+        String named = settings.getOrDefault(SettingKey.QUEUE.key(), "");
+        return named.isEmpty() ? QueueRule.personal(user) : named;
+    }
 
-/** Whether slow tasks may get a speculative attempt. */
+    /** Whether slow tasks may get a speculative attempt. */
     public boolean speculation() {
         SettingKey key = SettingKey.SPECULATION;
         return Boolean.parseBoolean(settings.getOrDefault(key.key(), key.defaultValue()));

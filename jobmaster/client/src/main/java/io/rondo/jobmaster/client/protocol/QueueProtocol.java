@@ -1,9 +1,10 @@
 package io.rondo.jobmaster.client.protocol;
 
-import java.util.List;
-import io.rondo.base.rpc.RpcMethod;
-import java.util.Set;
 import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.RpcMethod;
+import java.util.List;
+import java.util.Set;
+
 /** The jobmaster's RPC methods for queues. */
 public final class QueueProtocol {
     private QueueProtocol() {}

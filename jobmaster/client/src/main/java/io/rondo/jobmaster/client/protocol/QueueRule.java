@@ -1,11 +1,12 @@
 package io.rondo.jobmaster.client.protocol;
 
-import java.util.List;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
 import io.rondo.base.error.RondoException;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
 /**
  * What an administrator has said about a queue. A property is null if it was not given.
  *
@@ -63,11 +64,15 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
     private QueueRule with(String key, String value) {
         return switch (key) {
             case "share=" -> new QueueRule(name, number(key, value), limit, priority, submitters);
-            case "limit=" -> new QueueRule(name, share, value.equals("none") ? NO_LIMIT : number(key, value), priority, submitters);
+            case "limit=" ->
+                new QueueRule(name, share, value.equals("none") ? NO_LIMIT : number(key, value), priority, submitters);
             case "priority=" -> new QueueRule(name, share, limit, number(key, value), submitters);
             case "submitters=" -> new QueueRule(name, share, limit, priority, value);
-            default -> throw RondoException.user("bad-queue",
-                    "A queue has share=N, limit=N or none, priority=N and submitters=NAMES, not " + key + value + ".");
+            default ->
+                throw RondoException.user(
+                        "bad-queue",
+                        "A queue has share=N, limit=N or none, priority=N and submitters=NAMES, not " + key + value
+                                + ".");
         };
     }
 
@@ -78,15 +83,24 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
 
     /** Throws USER {@code bad-queue} unless the name and the given properties are valid. */
     public void check() {
-        require(name != null && name.matches("user\\.\\P{Cc}{1,255}|[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._-]{0,63}") && !name.equals(PERSONAL),
+        require(
+                name != null
+                        && name.matches("user\\.\\P{Cc}{1,255}|[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._-]{0,63}")
+                        && !name.equals(PERSONAL),
                 "A queue's name has up to 64 letters, digits, dots, hyphens and underscores, or is user.NAME or user.*.");
-        require(share == null || share >= 1 && share <= MAX_SHARE, "A share is from 1 to " + MAX_SHARE + ", not " + share + ".");
+        require(
+                share == null || share >= 1 && share <= MAX_SHARE,
+                "A share is from 1 to " + MAX_SHARE + ", not " + share + ".");
         require(limit == null || limit >= 0, "A limit is a number of slots or none, not " + limit + ".");
-        require(priority == null || priority >= -MAX_PRIORITY && priority <= MAX_PRIORITY,
+        require(
+                priority == null || priority >= -MAX_PRIORITY && priority <= MAX_PRIORITY,
                 "A priority is from -" + MAX_PRIORITY + " to " + MAX_PRIORITY + ", not " + priority + ".");
         if (submitters != null) {
-            require(!isPersonal(name), "A person's queue takes the jobs of that person alone, so it has no submitters.");
-            require(submitterList().stream().allMatch(one -> one.matches("@?[^@\\s\\p{Cc}]\\P{Cc}*")),
+            require(
+                    !isPersonal(name),
+                    "A person's queue takes the jobs of that person alone, so it has no submitters.");
+            require(
+                    submitterList().stream().allMatch(one -> one.matches("@?[^@\\s\\p{Cc}]\\P{Cc}*")),
                     "Submitters are people and @groups with commas between them, or * for everybody.");
         }
     }
@@ -99,8 +113,12 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
 
     /** This rule, with the properties of {@code base} where it has none. */
     public QueueRule over(QueueRule base) {
-        return new QueueRule(name, share != null ? share : base.share, limit != null ? limit : base.limit,
-                priority != null ? priority : base.priority, submitters != null ? submitters : base.submitters);
+        return new QueueRule(
+                name,
+                share != null ? share : base.share,
+                limit != null ? limit : base.limit,
+                priority != null ? priority : base.priority,
+                submitters != null ? submitters : base.submitters);
     }
 
     /** Whether a person who is in these groups may submit jobs to the queue. */
@@ -108,12 +126,16 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
         if (isPersonal(name)) {
             return name.equals(personal(user));
         }
-        return submitterList().stream().anyMatch(one ->
-                one.startsWith("@") ? groups.contains(one.substring(1)) : one.equals(EVERYBODY) || one.equals(user));
+        return submitterList().stream()
+                .anyMatch(one -> one.startsWith("@")
+                        ? groups.contains(one.substring(1))
+                        : one.equals(EVERYBODY) || one.equals(user));
     }
 
     /** The people and {@code @groups} who may submit, or {@link #EVERYBODY}. Empty for a person's queue. */
     public List<String> submitterList() {
-        return isPersonal(name) ? List.of() : List.of(Objects.requireNonNullElse(submitters, EVERYBODY).split(",", -1));
+        return isPersonal(name)
+                ? List.of()
+                : List.of(Objects.requireNonNullElse(submitters, EVERYBODY).split(",", -1));
     }
 }

@@ -87,6 +87,14 @@ public final class JobPreparation {
                     ReducerCount.of(settings),
                     System.getProperty("user.name"));
         }
+
+        /** The same request with the default of a setting. */
+        public Request without(SettingKey setting) {
+            Map<String, String> others = new HashMap<>(settings);
+            others.remove(setting.key());
+            return new Request(
+                    program, jars, arguments, libraries, files, others, overwrite, splitBytes, reducers, user);
+        }
     }
 
     /** Throws USER errors that say what to correct. In that case nothing is left in the store. */

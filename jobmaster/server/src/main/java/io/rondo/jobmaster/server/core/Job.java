@@ -230,12 +230,6 @@ record Job(
         return all;
     }
 
-    /** Whether tasks run that have started before their inputs are complete. */
-    boolean runsEarly() {
-        return schedule().all(Readiness.EARLY).stream()
-                .anyMatch(stage -> tasks(stage).count(Condition.RUNNING) > 0);
-    }
-
     boolean undecided() {
         return commitment.outcome() == Outcome.OPEN;
     }

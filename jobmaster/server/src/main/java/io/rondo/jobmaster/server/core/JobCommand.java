@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import java.util.List;
@@ -13,10 +14,11 @@ public sealed interface JobCommand {
     /**
      * @param above the new job gets a higher number than this: if the journal is new, the history may have jobs up to
      *     it
+     * @param groups those of the job's user; needed only for a named queue
      */
-    record Submit(JobSubmission submission, long above) implements JobCommand {
+    record Submit(JobSubmission submission, long above, List<String> groups) implements JobCommand {
         public Submit(JobSubmission submission) {
-            this(submission, 0);
+            this(submission, 0, List.of());
         }
     }
 
@@ -37,6 +39,10 @@ public sealed interface JobCommand {
     record Drain(String worker, boolean on) implements JobCommand {}
 
     record ListWorkers() implements JobCommand {}
+
+    record ListQueues() implements JobCommand {}
+
+    record ChangeQueues(QueueProtocol.ChangeQueues change) implements JobCommand {}
 
     /** The hosts near each split have been read from the job file. */
     record SplitsKnown(String job, List<List<String>> hosts) implements JobCommand {}

@@ -42,6 +42,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final LiveProgress live = new LiveProgress();
     private final JobLifecycle lifecycle = new JobLifecycle(workers, live);
     private final Stragglers stragglers = new Stragglers(live);
+    private final ShareTree shares = new ShareTree(state, workers);
+    private final SlotReclaim reclaim = new SlotReclaim(state, workers, shares, live);
     private final JobQueries queries;
     private final Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers;
     private final PollWakeups wakeups = new PollWakeups(state, workers);
@@ -64,8 +66,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         this.retention = new JobRetention(keepJobs);
         this.expiry = new WorkerExpiry(state, workers, workerTimeoutMillis);
         OutputMigrations migrations = new OutputMigrations(state, workers);
-        this.polls = new PollHandler(epoch, state, workers, stragglers, migrations);
-        this.queries = new JobQueries(epoch, state, workers, live, migrations);
+        this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live);
+        this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
         this.handlers = handlers();
     }
 
@@ -105,19 +107,29 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                 .on(JobCommand.AskNeeded.class, (ask, now) -> CommandResult.reply(queries.needed()))
                 .on(JobCommand.AskStoreJob.class, (ask, now) -> CommandResult.reply(queries.storeJob(ask)))
                 // from clients
-                .on(JobCommand.Submit.class, (submit, now) -> submit(submit.submission(), submit.above(), now))
+                .on(JobCommand.Submit.class, this::submit)
                 .on(JobCommand.Kill.class, this::kill)
                 .on(JobCommand.Drain.class, this::drain)
+                .on(
+                        JobCommand.ChangeQueues.class,
+                        (ask, now) -> changed(state.queues().decide(ask.change(), state.active())))
+                .on(
+                        JobCommand.ListQueues.class,
+                        (ask, now) -> CommandResult.reply(queries.queues(now).list()))
                 .on(JobCommand.Remove.class, (remove, now) -> remove(remove.job(), now))
                 .on(JobCommand.ListWorkers.class, (list, now) -> CommandResult.reply(queries.workers(now)))
-                .on(JobCommand.Watch.class, (ask, now) -> CommandResult.reply(queries.status(queries.job(ask.job()))))
+                .on(
+                        JobCommand.Watch.class,
+                        (ask, now) -> CommandResult.reply(queries.status(queries.job(ask.job()), now)))
                 .on(
                         JobCommand.ListJobs.class,
-                        (ask, now) -> CommandResult.reply(queries.list(ask.most(), ask.before(), ask.filter())))
+                        (ask, now) -> CommandResult.reply(queries.list(ask.most(), ask.before(), ask.filter(), now)))
                 .on(
                         JobCommand.AskAttempts.class,
                         (ask, now) -> CommandResult.reply(queries.attempts(queries.job(ask.job()), now)))
-                .on(JobCommand.Show.class, (ask, now) -> CommandResult.reply(queries.details(queries.job(ask.job()))))
+                .on(
+                        JobCommand.Show.class,
+                        (ask, now) -> CommandResult.reply(queries.details(queries.job(ask.job()), now)))
                 .on(
                         JobCommand.Describe.class,
                         (ask, now) -> CommandResult.reply(queries.job(ask.job()).submission()))
@@ -135,7 +147,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private CommandResult<JobRecord, JobEffect> kill(JobCommand.Kill kill, long now) {
         Job job = queries.job(kill.job());
         Failure failure = new Failure("USER", ErrorCode.KILLED.text(), kill.reason(), "", "", "", "", kill.user());
-        return changed(JobLifecycle.abort(job, failure, now), queries.status(job));
+        return changed(JobLifecycle.abort(job, failure, now), queries.status(job, now));
     }
 
     private Object locations(JobCommand.LocateMaps locate) {
@@ -147,13 +159,15 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         return Results.unchanged();
     }
 
-    private CommandResult<JobRecord, JobEffect> submit(JobSubmission submission, long above, long now) {
+    private CommandResult<JobRecord, JobEffect> submit(JobCommand.Submit submit, long now) {
+        JobSubmission submission = submit.submission();
         String known = state.bySubmission(submission.submission());
         if (known != null) {
             return CommandResult.reply(new Submitted(known));
         }
+        state.queues().admit(submission, submit.groups());
         memory.requireRoom(state.active(), submission);
-        String id = "j" + epoch + "-" + (Math.max(state.submissions(), above) + 1);
+        String id = "j" + epoch + "-" + (Math.max(state.submissions(), submit.above()) + 1);
         List<JobRecord> records = new ArrayList<>();
         records.add(new JobSubmitted(id, submission, now));
         List<JobEffect> effects = new ArrayList<>();
@@ -199,6 +213,10 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private CommandResult<JobRecord, JobEffect> tick(long now) {
         List<JobRecord> records = new ArrayList<>(expiry.tick(now));
         records.addAll(memory.failLargest(state.active(), now));
+        shares.tick(now);
+        if (records.isEmpty()) { // otherwise an attempt might be ended twice
+            records.addAll(reclaim.decide(now));
+        }
         List<JobEffect> effects = new ArrayList<>();
         boolean ready = false;
         for (Job job : state.active()) {
@@ -208,6 +226,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         }
         if (ready) {
             effects.add(wakeups.all());
+        } else if (shares.wantedUnderLimits() > 0) {
+            // A task that ends makes room under a limit, but wakes only its own worker, which may not be given work.
+            effects.add(wakeups.forTasks(shares.wantedUnderLimits()));
         }
         memory.toForget(state).ifPresent(job -> forget(job, records, effects, now));
         retention
@@ -287,6 +308,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     @Override
     public void apply(JobRecord record) {
         state.apply(record);
+        shares.applied(record);
         if (record instanceof JobRecord.StateChanged changed && changed.state().isFinal()) {
             ended.add(record.job());
         } else if (record instanceof Forgotten) {
@@ -309,12 +331,14 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     @Override
     public void rollback() {
         state.rollback();
+        shares.invalidate();
         ended.clear();
     }
 
     @Override
     public void setAside(JobRecord record, String cause) {
         state.setAside(record, TextLimits.shortened(cause));
+        shares.invalidate();
     }
 
     /** Advances a job in the same entry of the journal as the records that allow it. */
@@ -344,10 +368,12 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     @Override
     public void restore(Iterator<byte[]> pages) {
         StatePages.restore(state, pages);
+        shares.invalidate();
     }
 
     @Override
     public void restoreUnpaged(byte[] snapshot) {
         LegacyJobSnapshot.restore(state, snapshot);
+        shares.invalidate();
     }
 }

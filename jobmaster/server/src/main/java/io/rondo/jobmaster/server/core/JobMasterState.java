@@ -52,6 +52,7 @@ final class JobMasterState {
     /** Workers that are being drained, and since when. */
     private final UndoSortedMap<String, Long> draining = new UndoSortedMap<>(log);
 
+    private final UndoValue<QueueRules> queues = new UndoValue<>(log, QueueRules.NONE);
     private final WorkerSuspicions suspicions = new WorkerSuspicions(log);
     private final WorkerIndex atWorkers = new WorkerIndex(log);
     private final Interner shared = new Interner();
@@ -60,6 +61,8 @@ final class JobMasterState {
         String id = record.job() == null ? "" : record.job();
         if (record instanceof Draining order) {
             drain(order);
+        } else if (record instanceof JobRecord.QueuesChanged changed) {
+            queues.set(new QueueRules(changed.rules()));
         } else if (setAside.containsKey(id)) {
             if (record instanceof Forgotten) {
                 forgetSetAside(setAside.remove(id));
@@ -240,6 +243,10 @@ final class JobMasterState {
         return draining.keySet();
     }
 
+    QueueRules queues() {
+        return queues.get();
+    }
+
     WorkerSuspicions suspicions() {
         return suspicions;
     }
@@ -275,7 +282,7 @@ final class JobMasterState {
         List<Job> jobs = new ArrayList<>(active.values());
         jobs.addAll(over.values());
         return new StatePages(
-                new StatePages.Cluster(submissions.get(), Map.copyOf(draining), suspicions.all()),
+                new StatePages.Cluster(submissions.get(), Map.copyOf(draining), suspicions.all(), queues().all()),
                 List.copyOf(setAside.values()),
                 List.copyOf(forgottenSubmissions.values()),
                 jobs);
@@ -291,6 +298,7 @@ final class JobMasterState {
         submissions.set(cluster.submissions());
         draining.putAll(cluster.draining());
         suspicions.restore(cluster.suspicions());
+        queues.set(new QueueRules(cluster.queues()));
     }
 
     void restore(SetAsideEntry job) {

@@ -34,6 +34,9 @@ final class JobMemory {
     /** An entry in the lists of stages that a stage reads and awaits. */
     private static final long EDGE_BYTES = 40;
 
+    /** A submitter's own jobs count this part more, so that one person's flood leaves room for the jobs of others. */
+    private static final long OWN_DIVISOR = 8;
+
     private final long heapBytes;
 
     /** The bytes of submissions by job, since each tick needs them. */
@@ -58,7 +61,8 @@ final class JobMemory {
                     "The master has no memory for a job of " + tasks(next) + " tasks. Use fewer tasks, " + advice());
         }
         for (Job job : active) {
-            bytes += withoutTasks(job) + Math.max(ofTasks(job), TASK_BYTES * tasks(job.submission()));
+            long taken = withoutTasks(job) + Math.max(ofTasks(job), TASK_BYTES * tasks(job.submission()));
+            bytes += next.user().equals(job.submission().user()) ? taken + taken / OWN_DIVISOR : taken;
         }
         if (bytes > heapBytes / 2 && !active.isEmpty()) {
             throw RondoException.retryable(

@@ -11,6 +11,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
@@ -41,12 +42,20 @@ final class JobQueries {
     private final Workers workers;
     private final LiveProgress live;
     private final OutputMigrations migrations;
+    private final ShareTree shares;
     /**
      * Higher than the versions of all earlier terms, so that a client which waits for a newer version gets an answer.
      */
     private final long firstVersion;
 
-    JobQueries(long epoch, JobMasterState state, Workers workers, LiveProgress live, OutputMigrations migrations) {
+    JobQueries(
+            long epoch,
+            JobMasterState state,
+            Workers workers,
+            LiveProgress live,
+            OutputMigrations migrations,
+            ShareTree shares) {
+        this.shares = shares;
         this.firstVersion = epoch << 32;
         this.migrations = migrations;
         this.live = live;
@@ -83,7 +92,15 @@ final class JobQueries {
         return new StoreJob(job.id(), job.submission(), job.manifests(), job.counters());
     }
 
-    JobStatus status(Job job) {
+    QueueQueries queues(long now) {
+        return new QueueQueries(state, workers, shares, now);
+    }
+
+    JobStatus status(Job job, long now) {
+        return status(job, queues(now).waitOf(job));
+    }
+
+    private JobStatus status(Job job, JobWait waiting) {
         JobProgress progress = new JobProgress(job, live.fractions(job));
         return new JobStatus(
                 job.id(),
@@ -98,11 +115,14 @@ final class JobQueries {
                 job.state() == JobState.SUCCEEDED ? null : job.failure(),
                 job.current().note(),
                 live.counters(job),
-                progress.stages());
+                progress.stages(),
+                job.submission().queue(),
+                waiting);
     }
 
     /** The newest jobs with a lower number than {@code before}. */
-    JobList list(int most, long before, JobFilter filter) {
+    JobList list(int most, long before, JobFilter filter, long now) {
+        QueueQueries queues = queues(now);
         int shown = Math.max(1, Math.min(most, MAX_JOBS));
         return new JobList(
                 Stream.concat(state.active().stream(), state.over().stream())
@@ -113,7 +133,7 @@ final class JobQueries {
                                 job.submission().name()))
                         .sorted(Comparator.comparingLong(Job::number).reversed())
                         .limit(shown)
-                        .map(job -> status(job).withoutStages())
+                        .map(job -> status(job, queues.waitOf(job)).withoutStages())
                         .toList(),
                 state.setAside().values().stream()
                         .limit(shown)
@@ -158,15 +178,15 @@ final class JobQueries {
     }
 
     JobAttempts attempts(Job job, long now) {
-        return JobAttempts.of(status(job), job, live.running(job), now);
+        return JobAttempts.of(status(job, now), job, live.running(job), now);
     }
 
-    JobDetails details(Job job) {
+    JobDetails details(Job job, long now) {
         AttemptListing attempts = new AttemptListing();
         for (int stage : job.stageNumbers()) {
             job.tasks(stage).tasks(Condition.TRIED).forEach(attempts::add);
         }
-        return attempts.with(status(job), job.submission());
+        return attempts.with(status(job, now), job.submission());
     }
 
     /** Refused with {@code stale-effect} if the job is not over. */
@@ -175,7 +195,7 @@ final class JobQueries {
             throw RondoException.user(
                     "stale-effect", job.id() + " is " + job.state() + ", so it is not written to the history yet.");
         }
-        return new FinishedJob(status(job), job);
+        return new FinishedJob(status(job, null), job);
     }
 
     /** The files of unfinished jobs, and of jobs that were set aside, which a person may want to examine. */

@@ -1,13 +1,16 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.wire.Since;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +30,8 @@ public sealed interface JobRecord
                 JobRecord.StoreStepDone,
                 JobRecord.MapMoved,
                 JobRecord.Draining,
-                JobRecord.Planned {
+                JobRecord.Planned,
+                JobRecord.QueuesChanged {
     /** Empty if the record belongs to no job. */
     String job();
 
@@ -152,6 +156,15 @@ public sealed interface JobRecord
         @Override
         public String job() {
             return jobOf(attempt);
+        }
+    }
+
+    /** The rules of all queues from now on. It belongs to no job. */
+    @Since(2)
+    record QueuesChanged(List<QueueRule> rules) implements JobRecord {
+        @Override
+        public String job() {
+            return "";
         }
     }
 }

@@ -72,7 +72,11 @@ final class JobStages {
 
     /** The stages with running attempts, found without a look at all others. */
     List<Stage> running() {
-        return running.stream().mapToObj(graph.all()::get).toList();
+        List<Stage> found = new ArrayList<>(running.cardinality());
+        for (int position = running.nextSetBit(0); position >= 0; position = running.nextSetBit(position + 1)) {
+            found.add(graph.all().get(position));
+        }
+        return found;
     }
 
     /** The sums of the counters of finished tasks. */

@@ -34,6 +34,10 @@ final class LiveProgress {
         return reported == null ? 0 : reported.fraction();
     }
 
+    boolean hasReported(AttemptId attempt) {
+        return byJob.getOrDefault(attempt.job(), Map.of()).containsKey(attempt);
+    }
+
     void forget(String job) {
         byJob.remove(job);
     }

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.StageKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,9 @@ final class MapPrefetch {
     /** Each poll of the worker lists these maps. */
     private static final int MAX = 256;
 
+    /** Maps that take longer on average gain little, and would keep other jobs waiting. */
+    private static final double SHORT_MILLIS = 1_000;
+
     private final Map<String, Rate> rates = new HashMap<>();
 
     /** Maps per millisecond, at a certain time. */
@@ -27,6 +31,11 @@ final class MapPrefetch {
         double now(long time) {
             return maps * Math.exp(-Math.max(0, time - at) / MEMORY_MILLIS);
         }
+    }
+
+    /** Whether the tasks of a stage may be prefetched. The worker's rate does not tell: it may be another job's. */
+    static boolean suits(StageKind kind, AttemptDurations done) {
+        return kind == StageKind.MAP && done.count() > 0 && done.mean() < SHORT_MILLIS;
     }
 
     void finished(String worker, int maps, long now) {

@@ -28,15 +28,26 @@ final class PollHandler {
     private final Workers workers;
     private final Stragglers stragglers;
     private final OutputMigrations migrations;
+    private final ShareTree shares;
+    private final LiveProgress live;
     /** By job and stage. Read from the job files; neither journaled nor recovered. */
     private final Map<String, Map<Integer, MapLocality>> localMaps = new HashMap<>();
 
-    PollHandler(long epoch, JobMasterState state, Workers workers, Stragglers stragglers, OutputMigrations migrations) {
+    PollHandler(
+            long epoch,
+            JobMasterState state,
+            Workers workers,
+            Stragglers stragglers,
+            OutputMigrations migrations,
+            ShareTree shares,
+            LiveProgress live) {
         this.epoch = epoch;
         this.state = state;
         this.workers = workers;
         this.stragglers = stragglers;
         this.migrations = migrations;
+        this.shares = shares;
+        this.live = live;
     }
 
     void splitsKnown(String job, List<List<String>> hosts) {
@@ -73,15 +84,22 @@ final class PollHandler {
         }
         List<WorkerProtocol.Assignment> start = new ArrayList<>();
         List<WorkerProtocol.MapLocation> take = List.of();
+        List<AttemptId> cancel = toCancel(poll);
         if (records.isEmpty()) { // otherwise these records are applied first, and the next poll follows at once
-            for (AttemptId id : new TaskScheduler(state, workers, localMaps, stragglers, now).choose(worker)) {
+            TaskScheduler.Choices choices =
+                    new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, now).choose();
+            for (Attempt early : choices.cancel()) {
+                records.add(Preemption.yielded(early, now));
+                cancel.add(early.id());
+            }
+            for (AttemptId id : choices.start()) {
                 records.add(new Assigned(id, worker.id(), poll.sequence(), now));
                 start.add(assignment(id));
             }
             take = migrations.orders(worker, now);
         }
         boolean left = poll.leaving() && records.isEmpty() && migrations.drained(worker.id());
-        return Results.changed(records, new Work(epoch, more, start, toCancel(poll), over(poll), take, left));
+        return Results.changed(records, new Work(epoch, more, start, cancel, over(poll), take, left));
     }
 
     private WorkerProtocol.Assignment assignment(AttemptId id) {
@@ -163,7 +181,9 @@ final class PollHandler {
     }
 
     private List<AttemptId> toCancel(WorkerProtocol.Poll poll) {
-        return poll.running().stream().filter(id -> !mayRun(id)).toList();
+        List<AttemptId> cancel = new ArrayList<>(poll.running());
+        cancel.removeIf(this::mayRun);
+        return cancel;
     }
 
     private boolean mayRun(AttemptId id) {

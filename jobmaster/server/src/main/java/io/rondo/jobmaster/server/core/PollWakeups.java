@@ -12,11 +12,13 @@ import io.rondo.jobmaster.server.core.JobRecord.MapFinished;
 import io.rondo.jobmaster.server.core.JobRecord.MapMoved;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Decides which long polls to wake after a decision. A finished task frees a slot at one worker, so only that worker is
@@ -26,6 +28,7 @@ import java.util.TreeSet;
 final class PollWakeups {
     private final JobMasterState state;
     private final Workers workers;
+    private int rotation;
 
     PollWakeups(JobMasterState state, Workers workers) {
         this.state = state;
@@ -46,6 +49,17 @@ final class PollWakeups {
     /** Wakes all workers, after rare events. */
     JobEffect.Wake all() {
         return new JobEffect.Wake(Set.of(), Set.copyOf(workers.ids()));
+    }
+
+    /** Wakes as many workers with a free slot as are needed for some tasks. Later ticks choose other workers. */
+    JobEffect.Wake forTasks(int tasks) {
+        List<String> free = workers.all().stream()
+                .filter(worker -> state.atWorkers().running(worker.id()).size() < worker.slots()
+                        && !state.draining().contains(worker.id()))
+                .map(Workers.Worker::id)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(free, rotation++);
+        return new JobEffect.Wake(Set.of(), new TreeSet<>(free.subList(0, Math.min(tasks, free.size()))));
     }
 
     /** Examines the records of a decision before they are applied. */

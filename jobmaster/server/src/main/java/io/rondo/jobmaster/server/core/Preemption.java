@@ -41,6 +41,17 @@ final class Preemption {
         return records;
     }
 
+    /** Whether an attempt waits for inputs that are not complete. Another job may have its slot. */
+    static boolean waitsForInput(Job job, AttemptId id, LiveProgress live) {
+        return id.kind() == StageKind.REDUCE
+                && job.schedule().of(job.graph().find(id.stage())) == Readiness.EARLY
+                && fetches(id, live);
+    }
+
+    static JobRecord yielded(Attempt attempt, long now) {
+        return cancelled(attempt, "its slot was taken back for a task that waited", now);
+    }
+
     private static boolean fetches(AttemptId id, LiveProgress live) {
         return live.fraction(id) <= (id.kind() == StageKind.MAP ? 0 : Report.Progress.FETCHING + ROUNDING);
     }

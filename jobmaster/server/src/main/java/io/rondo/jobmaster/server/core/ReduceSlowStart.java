@@ -4,8 +4,8 @@ package io.rondo.jobmaster.server.core;
  * Decides how many reduces a worker may start before the tasks that they read, here called maps, are done, so that they
  * can begin to fetch.
  *
- * <p>A reduce that only fetches takes no slot from these maps. It does keep other jobs' tasks out of the
- * worker, so that it has a slot when the last map is done. If all workers are on one host, no data crosses the network
+ * <p>A reduce that only fetches takes no slot from these maps. It keeps its slot for the time when the last map is
+ * done, unless it is another job's turn. If all workers are on one host, no data crosses the network
  * and nothing is gained, so reduces start when all maps are done.
  *
  * @param maps all tasks of the stage that is read
@@ -19,7 +19,7 @@ package io.rondo.jobmaster.server.core;
 record ReduceSlowStart(int maps, int mapsDone, int reduces, int slots, int taken, int here, int workers, int hosts) {
     /**
      * Reduces may start when one in this many maps is done. Hadoop starts them after one in twenty, and its users are
-     * advised to wait longer on shared clusters. Early reduces keep other jobs out here too, and three quarters of the
+     * advised to wait longer on shared clusters. Early reduces may be cancelled for others, and three quarters of the
      * maps' time are enough to fetch their outputs, unless the network is the bottleneck anyway.
      */
     private static final int DONE_DIVISOR = 4;

@@ -25,7 +25,9 @@ final class StageTasks {
         /** An attempt runs, even if another one was chosen. */
         RUNNING,
         /** There was an attempt. */
-        TRIED;
+        TRIED,
+        /** A speculative attempt runs beside the first one. */
+        RUNNING_TWICE;
 
         private static final int COUNT = values().length;
 
@@ -37,6 +39,7 @@ final class StageTasks {
                 case IDLE_AFTER_FAILURE -> task.failures() > 0 && task.idle();
                 case RUNNING -> task.runs();
                 case TRIED -> task.tried() > 0;
+                case RUNNING_TWICE -> task.tried() > 1 && task.running().size() > 1;
             };
         }
     }

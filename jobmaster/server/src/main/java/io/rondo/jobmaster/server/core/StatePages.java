@@ -4,6 +4,7 @@ import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import io.rondo.jobmaster.server.core.WorkerSuspicions.Suspicion;
@@ -36,7 +37,9 @@ final class StatePages implements SnapshotPages {
     sealed interface Part permits Cluster, SetAsideJob, JobHead, Group, ForgottenSubmission, SavedStage {}
 
     /** The state that belongs to no job. */
-    record Cluster(long submissions, Map<String, Long> draining, Map<String, Suspicion> suspicions) implements Part {}
+    record Cluster(
+            long submissions, Map<String, Long> draining, Map<String, Suspicion> suspicions, List<QueueRule> queues)
+            implements Part {}
 
     record SetAsideJob(SetAsideEntry job) implements Part {}
 

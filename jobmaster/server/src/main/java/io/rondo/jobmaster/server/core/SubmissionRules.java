@@ -109,9 +109,13 @@ final class SubmissionRules {
         return Stream.of(jar.kind(), jar.name(), jar.sha256(), jar.uri());
     }
 
+    static int encodedBytes(JobRecord record) {
+        return RECORDS.encode(record).length;
+    }
+
     private static void checkSize(JobSubmission submission) {
         JobRecord record = new JobSubmitted("j" + Long.MAX_VALUE + "-" + Long.MAX_VALUE, submission, Long.MAX_VALUE);
-        int bytes = RECORDS.encode(record).length;
+        int bytes = encodedBytes(record);
         if (bytes > MAX_BYTES) {
             String largest = Collections.max(bytesByPart(submission).entrySet(), Map.Entry.comparingByValue())
                     .getKey();

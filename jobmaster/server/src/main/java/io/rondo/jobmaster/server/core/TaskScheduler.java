@@ -1,30 +1,34 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
- * Chooses the next attempts for a worker. Jobs are considered in the order of their submission. Within a job, commit
- * work comes first, then the stages whose inputs are complete (see {@link StageSchedule}), and of maps those with local
- * data.
+ * Chooses the next attempts for a worker, in one poll. Commit work comes first, since it takes no slot. The
+ * {@link ShareTree} says which job gets each slot. Within a job the stages whose inputs are complete come first (see
+ * {@link StageSchedule}), and of maps those with local data. No job waits for a worker with local data.
  *
- * <p>If maps are very short, workers get more maps than they have slots: see {@link MapPrefetch}.
+ * <p>If maps are very short, workers get more maps than they have slots: see {@link MapPrefetch}. That stops while a job
+ * waits that needs a free slot, since none would become free.
  *
  * <p>Reduces may start earlier, in addition to the tasks that they read: see {@link ReduceSlowStart} and
- * {@link WorkerLoad}. Only one job at a time starts reduces early, since they keep other jobs out.
+ * {@link WorkerLoad}. They do so for one job at a time, while no other job waits, and give their slots up when it is
+ * another job's turn.
  *
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
@@ -35,11 +39,23 @@ final class TaskScheduler {
     /** For this long, a task that has failed on a worker is left to other workers. */
     private static final long EXCLUSION_MILLIS = 10_000;
 
+    /** A job takes this part of an even share of a worker's room at once, so that hundreds of maps need few offers. */
+    private static final int BATCH_DIVISOR = 4;
+
     private final JobMasterState state;
     private final Workers workers;
     private final Map<String, Map<Integer, MapLocality>> localMaps;
     private final Stragglers stragglers;
+    private final ShareTree shares;
+    private final LiveProgress live;
+    private final Workers.Worker worker;
     private final long now;
+    private final WorkerLoad load;
+    private final Set<AttemptId> chosen = new LinkedHashSet<>();
+    private final List<Attempt> yielding = new ArrayList<>();
+
+    /** The attempts to start, and the early reduces to cancel for them. */
+    record Choices(Collection<AttemptId> start, List<Attempt> cancel) {}
     /** The workers that may get work; null until it is needed, since few decisions need it. */
     private Set<String> eligible;
 
@@ -48,12 +64,19 @@ final class TaskScheduler {
             Workers workers,
             Map<String, Map<Integer, MapLocality>> localMaps,
             Stragglers stragglers,
+            ShareTree shares,
+            LiveProgress live,
+            Workers.Worker worker,
             long now) {
         this.state = state;
         this.workers = workers;
         this.localMaps = localMaps;
         this.stragglers = stragglers;
+        this.shares = shares;
+        this.live = live;
+        this.worker = worker;
         this.now = now;
+        this.load = new WorkerLoad(state.atWorkers().running(worker.id()));
     }
 
     private Set<String> eligible() {
@@ -66,94 +89,155 @@ final class TaskScheduler {
         return eligible;
     }
 
-    private boolean isEligible(String worker) {
+    private boolean isEligible() {
         return state.suspicions().any(now)
-                ? eligible().contains(worker)
-                : !state.draining().contains(worker);
+                ? eligible().contains(worker.id())
+                : !state.draining().contains(worker.id());
     }
 
-    /** New attempts for a worker. */
-    List<AttemptId> choose(Workers.Worker worker) {
-        if (!isEligible(worker.id())) {
-            return List.of();
-        }
-        WorkerLoad load = new WorkerLoad(state.atWorkers().running(worker.id()));
-        List<AttemptId> chosen = new ArrayList<>();
-        for (Job job : state.active()) {
-            chooseOutputTasks(job, chosen);
-            if (job.state() == JobState.RUNNING && jobMayRun(job, worker.id())) {
-                chooseOf(job, Readiness.READY, worker, load, chosen);
-                chooseOf(job, Readiness.EARLY, worker, load, chosen);
+    Choices choose() {
+        if (isEligible()) {
+            shares.refresh(now);
+            shares.committing().forEach(this::chooseOutputTasks);
+            chooseReady();
+            chooseEarly();
+            if (chosen.isEmpty() && load.all() < worker.slots()) {
+                chooseStraggler();
             }
         }
-        if (chosen.isEmpty()) {
-            chooseStragglers(worker, worker.slots() - load.all(), chosen);
-        }
-        return chosen;
+        return new Choices(chosen, yielding);
     }
 
-    /** Chooses tasks of a job's stages with this readiness, and adds them to the load. */
-    private void chooseOf(
-            Job job, Readiness readiness, Workers.Worker worker, WorkerLoad load, List<AttemptId> chosen) {
-        for (Stage stage : job.schedule().all(readiness)) {
-            if (job.tasks(stage).count(Condition.IDLE) == 0) {
-                continue;
+    private void chooseReady() {
+        int prefetch = shares.wantingExceed(Demand::slotBoundJobs, 0)
+                ? 0
+                : workers.prefetch(worker, shares.total().waiting(), now);
+        int room = worker.slots() + prefetch - load.ready(state);
+        while (room > 0 && shares.total().waiting() > 0) {
+            int rivals = shares.total().waitingJobs();
+            int batch = rivals == 1 ? room : Math.max(1, room / BATCH_DIVISOR / rivals);
+            int before = chosen.size();
+            if (!shares.offer(job -> take(job, Math.min(batch, job.room()), prefetch > 0))) {
+                return;
             }
-            int room =
-                    readiness == Readiness.READY ? room(job, stage, worker, load) : earlyRoom(job, stage, worker, load);
-            if (room > 0) {
-                load.add(new StageId(job.id(), stage.number()), chooseTasks(job, stage.number(), worker, room, chosen));
-            }
-            if (readiness == Readiness.READY && load.all() >= worker.slots() && !load.waits(job)) {
-                return; // hundreds of further stages may be ready
+            room -= chosen.size() - before;
+        }
+    }
+
+    /** Chooses tasks of a job's ready stages, and returns whether there were any. */
+    private boolean take(QueuedJob queued, int most, boolean prefetch) {
+        Job job = queued.job();
+        if (most == 0 || !jobMayRun(job, worker.id())) {
+            return false;
+        }
+        int taken = 0;
+        for (Stage stage : job.schedule().all(Readiness.READY)) {
+            if (job.tasks(stage).count(Condition.IDLE) > 0) {
+                int room = Math.min(most - taken, room(job, stage, prefetch));
+                taken += room > 0 ? chooseTasks(job, stage, room) : displace(job, stage);
+                if (taken == most || room <= 0 && !load.waits(job) && yielding.isEmpty()) {
+                    break; // hundreds of further stages may be ready
+                }
             }
         }
+        if (taken > 0) {
+            shares.started(queued, taken);
+        }
+        return taken > 0;
     }
 
     /**
      * No map is prefetched behind reduces that take all slots: they may wait for a task that the map would keep out.
      */
-    private int room(Job job, Stage stage, Workers.Worker worker, WorkerLoad load) {
-        boolean prefetch = stage.kind() == StageKind.MAP && load.takenByReducesFor(job, stage) < worker.slots();
-        int advance = prefetch ? workers.prefetch(worker, job.tasks(stage).count(Condition.IDLE), now) : 0;
+    private int room(Job job, Stage stage, boolean prefetch) {
+        StageTasks tasks = job.tasks(stage);
+        boolean ahead = prefetch
+                && MapPrefetch.suits(stage.kind(), tasks.durations())
+                && load.takenByReducesFor(job, stage) < worker.slots();
+        int advance = ahead ? workers.prefetch(worker, tasks.count(Condition.IDLE), now) : 0;
         return worker.slots() + advance - load.takenFor(job, stage);
     }
 
+    /** Chooses one task in place of other jobs' early reduces, unless there are slots elsewhere. Returns 1 or 0. */
+    private int displace(Job job, Stage stage) {
+        if (shares.total().early() == 0) {
+            return 0;
+        }
+        int needed = load.takenFor(job, stage) - worker.slots() + 1;
+        List<Attempt> early = state.atWorkers().running(worker.id()).stream()
+                .filter(one -> !one.id().job().equals(job.id()) && !yielding.contains(one))
+                .filter(one -> Preemption.waitsForInput(state.job(one.id().job()), one.id(), live))
+                .limit(needed)
+                .toList();
+        if (early.size() < needed || shares.shortage(now) == 0 || chooseTasks(job, stage, 1) == 0) {
+            return 0;
+        }
+        yielding.addAll(early);
+        early.forEach(one -> load.remove(one.id()));
+        return 1;
+    }
+
+    /** Under a limit no reduce starts early, since it would count against the limit and do next to nothing. */
+    private void chooseEarly() {
+        if (workers.hosts() == 1 || !yielding.isEmpty() || shares.wantingExceed(Demand::waitingJobs, 1)) {
+            return;
+        }
+        boolean oneWaits = shares.wantingExceed(Demand::waitingJobs, 0);
+        for (Job job : state.active()) {
+            QueuedJob queued = shares.find(job);
+            if (queued != null
+                    && !queued.queue().isLimited()
+                    && (!oneWaits || queued.demand().waiting() > 0)
+                    && queued.demand().early() == shares.total().early()
+                    && !job.failsOn(worker.id())) {
+                for (Stage stage : job.schedule().all(Readiness.EARLY)) {
+                    int room = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : earlyRoom(job, stage);
+                    if (room > 0) {
+                        chooseTasks(job, stage, room);
+                    }
+                }
+            }
+        }
+    }
+
     /** A worker on which a job keeps failing gets no more of its tasks, unless the job fails on all workers. */
-    private boolean jobMayRun(Job job, String worker) {
-        return !job.failsOn(worker) || eligible().stream().allMatch(job::failsOn);
+    private boolean jobMayRun(Job job, String on) {
+        return !job.failsOn(on) || eligible().stream().allMatch(job::failsOn);
     }
 
     /**
      * Whether the task may run on this worker now: it is needed, its pause is over, and it has not failed there while
      * others could try.
      */
-    private boolean taskMayRun(Job job, int stage, int index, String worker) {
+    private boolean taskMayRun(Job job, int stage, int index) {
         Task task = job.tasks(stage).at(index);
         long readyFor = task.readyFor(now);
         if (readyFor < 0 || task.finished() && !job.needs(stage)) {
             return false;
         }
         return readyFor > EXCLUSION_MILLIS
-                || !task.failedOn(worker)
+                || !task.failedOn(worker.id())
                 || eligible().stream().allMatch(other -> task.failedOn(other) || !jobMayRun(job, other));
     }
 
-    private void chooseStragglers(Workers.Worker worker, int room, List<AttemptId> chosen) {
-        if (room > 0) {
-            for (Job job : state.active()) {
-                if (jobMayRun(job, worker.id())) {
-                    stragglers.find(job, worker.id(), now).ifPresent(chosen::add);
-                }
-                if (!chosen.isEmpty()) {
-                    return; // one at a time, since a choice counts only when its record is applied
-                }
+    /** Chooses one at a time, since a choice counts only when its record is applied. */
+    private void chooseStraggler() {
+        if (shares.shortage(now) > 0) {
+            return; // the slot would be taken back at once
+        }
+        for (Job job : state.active()) {
+            QueuedJob queued = shares.find(job);
+            if (queued != null && queued.room() > queued.queue().demand().waiting() && jobMayRun(job, worker.id())) {
+                stragglers.find(job, worker.id(), now).ifPresent(chosen::add);
+            }
+            if (!chosen.isEmpty()) {
+                return;
             }
         }
     }
 
     /** The input that is least advanced decides. */
-    private int earlyRoom(Job job, Stage stage, Workers.Worker worker, WorkerLoad load) {
+    private int earlyRoom(Job job, Stage stage) {
         StageTasks input = stage.spec().reads().stream()
                 .map(job::tasks)
                 .filter(tasks -> !tasks.allDone())
@@ -168,19 +252,10 @@ final class TaskScheduler {
                 load.of(job, stage),
                 workers.count(),
                 workers.hosts());
-        return early.room() > 0 && !job.failsOn(worker.id()) && !othersWait(job) ? early.room() : 0;
+        return early.room();
     }
 
-    private boolean othersWait(Job job) {
-        for (Job other : state.active()) {
-            if (!other.id().equals(job.id()) && other.runsEarly()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void chooseOutputTasks(Job job, List<AttemptId> chosen) {
+    private void chooseOutputTasks(Job job) {
         for (int output = 0; output < job.commitment().outputs().size(); output++) {
             Optional<OutputAction> action = OutputActionPlanner.next(job, output);
             boolean clean = action.isPresent() && action.get() == OutputAction.CLEAN;
@@ -194,30 +269,23 @@ final class TaskScheduler {
         }
     }
 
-    /** Maps with local data come first. */
-    private int chooseTasks(Job job, int stage, Workers.Worker worker, int room, List<AttemptId> chosen) {
-        MapLocality near = localMaps.getOrDefault(job.id(), Map.of()).getOrDefault(stage, MapLocality.NONE);
-        int[] local = near.idle(worker.host(), job.tasks(stage), map -> taskMayRun(job, stage, map, worker.id()), room);
-        Set<Integer> taken = new HashSet<>();
-        for (int map : local) {
-            taken.add(map);
-            chosen.add(next(job, stage, map));
-        }
-        return local.length + chooseIdle(job, stage, worker, room - local.length, taken, chosen);
-    }
-
-    /** Chooses the first idle tasks of a stage that may run here, except {@code taken}. */
-    private int chooseIdle(
-            Job job, int stage, Workers.Worker worker, int room, Set<Integer> taken, List<AttemptId> chosen) {
-        StageTasks tasks = job.tasks(stage);
+    /** Chooses idle tasks of a stage, first those with local data, adds them to the load, and returns their number. */
+    private int chooseTasks(Job job, Stage stage, int room) {
+        int number = stage.number();
+        IntPredicate open = task -> !chosen.contains(next(job, number, task)) && taskMayRun(job, number, task);
         int before = chosen.size();
-        PrimitiveIterator.OfInt idle = tasks.all(Condition.IDLE);
+        MapLocality near = localMaps.getOrDefault(job.id(), Map.of()).getOrDefault(number, MapLocality.NONE);
+        for (int map : near.idle(worker.host(), job.tasks(stage), open, room)) {
+            chosen.add(next(job, number, map));
+        }
+        PrimitiveIterator.OfInt idle = job.tasks(stage).all(Condition.IDLE);
         while (chosen.size() - before < room && idle.hasNext()) {
             int task = idle.nextInt();
-            if (!taken.contains(task) && taskMayRun(job, stage, task, worker.id())) {
-                chosen.add(next(job, stage, task));
+            if (open.test(task)) {
+                chosen.add(next(job, number, task));
             }
         }
+        load.add(new StageId(job.id(), number), chosen.size() - before);
         return chosen.size() - before;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The running attempts and map outputs of unfinished jobs at each worker, so that tasks need not be searched. Derived
@@ -35,6 +36,11 @@ final class WorkerIndex {
     Collection<Attempt> running(String worker) {
         Share share = byWorker.get(worker);
         return share == null ? List.of() : share.running.values();
+    }
+
+    /** Tells the number of running attempts for each of the {@link #workers}. */
+    void forEachCount(ObjIntConsumer<String> action) {
+        byWorker.forEach((worker, share) -> action.accept(worker, share.running.size()));
     }
 
     /** The number of map outputs there that the job needs. */

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
@@ -27,6 +28,18 @@ final class WorkerLoad {
         if (more > 0 && StageKind.of(stage.number()) != StageKind.OUTPUT) {
             attempts.merge(stage, more, Integer::sum);
         }
+    }
+
+    void remove(AttemptId attempt) {
+        attempts.merge(StageId.of(attempt), -1, Integer::sum);
+    }
+
+    /** The attempts that neither share their slots nor give them up: those of stages that are ready. */
+    int ready(JobMasterState state) {
+        return count(stage -> {
+            Job job = state.job(stage.job());
+            return job.schedule().of(job.graph().find(stage.number())) == Readiness.READY;
+        });
     }
 
     int all() {

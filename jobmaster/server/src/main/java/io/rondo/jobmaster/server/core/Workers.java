@@ -31,6 +31,7 @@ final class Workers {
 
     private final MapPrefetch prefetch = new MapPrefetch();
     private int hosts;
+    private long slots;
 
     /** A worker as it last polled. */
     record Worker(
@@ -59,7 +60,22 @@ final class Workers {
         return hosts;
     }
 
-    private void countHosts() {
+    /** The slots of all registered workers. */
+    long slots() {
+        return slots;
+    }
+
+    /** The slots of those of these workers that are registered. */
+    long slots(Set<String> ids) {
+        long sum = 0;
+        for (String id : ids) {
+            sum += known.containsKey(id) ? known.get(id).slots() : 0;
+        }
+        return sum;
+    }
+
+    private void recount() {
+        slots = slots(known.keySet());
         hosts = (int) known.values().stream().map(Worker::host).distinct().count();
     }
 
@@ -71,8 +87,8 @@ final class Workers {
 
     void registered(Worker worker) {
         Worker before = known.put(worker.id(), worker);
-        if (before == null || !before.host().equals(worker.host())) {
-            countHosts();
+        if (before == null || before.slots() != worker.slots() || !before.host().equals(worker.host())) {
+            recount();
         }
     }
 
@@ -92,10 +108,11 @@ final class Workers {
     /** Removes the workers that have not polled since {@code time}. */
     void expire(long time) {
         lastPolls.values().removeIf(last -> last < time);
-        known.keySet().retainAll(lastPolls.keySet());
+        if (known.keySet().retainAll(lastPolls.keySet())) {
+            recount();
+        }
         sequences.keySet().retainAll(lastPolls.keySet());
         prefetch.retain(lastPolls.keySet());
-        countHosts();
     }
 
     void mapsFinished(String worker, int maps, long now) {

@@ -16,6 +16,8 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
@@ -45,6 +47,8 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         "", " ", "\u0000", "a/../../b", "rondo:", "file:///", "é\uD83D\uDE00", "%s{}", "-1", "j1-1", "null", "\n"
     };
     private static final int[] NUMBERS = {0, 1, -1, 7, 100, 1_000_000, Integer.MAX_VALUE, Integer.MIN_VALUE};
+    private static final String[] PEOPLE = {"ann", "bob", "eve"};
+    private static final String[] QUEUES = {"etl", "etl", "night", "user.ann", "user.*"};
     private static final int KEPT = 200;
     /** Limit for unfinished jobs. Beyond it, most commands are those that let jobs end. */
     private static final int MAX_OPEN = 20;
@@ -162,7 +166,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
             case 0, 1 -> new JobCommand.Submit(submission());
             case 2 -> new JobCommand.Kill(job(), text("enough"), text("ann"));
             case 3 -> new JobCommand.Drain(text(worker()), random.nextBoolean());
-            case 4 -> new JobCommand.ListWorkers();
+            case 4 -> oneIn(3) ? new JobCommand.ListWorkers() : ofQueues();
             case 5 -> new JobCommand.Watch(job());
             case 6 -> new JobCommand.ListJobs(number(10));
             case 7 -> oneIn(3) ? new JobCommand.AskNeeded() : new JobCommand.Show(job());
@@ -183,6 +187,22 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         };
     }
 
+    private JobCommand ofQueues() {
+        return oneIn(4)
+                ? new JobCommand.ListQueues()
+                : new JobCommand.ChangeQueues(new QueueProtocol.ChangeQueues(
+                        some(this::rule), oneIn(4) ? some(() -> pick(QUEUES)) : List.of(), oneIn(9)));
+    }
+
+    private QueueRule rule() {
+        return new QueueRule(
+                text(pick(QUEUES)),
+                oneIn(2) ? null : number(1 + random.nextInt(3)),
+                oneIn(2) ? null : number(random.nextInt(6)),
+                oneIn(2) ? null : number(random.nextInt(2)),
+                oneIn(6) ? text("ann,@data") : null);
+    }
+
     /** The cell contains the decision that the master wanted, or nothing. */
     private JobCommand decision(String job) {
         JobState state = open.get(job);
@@ -200,7 +220,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
         JobSubmission submission = new JobSubmission(
                 id,
                 text("name"),
-                text("user"),
+                text(pick(PEOPLE)),
                 oneIn(40)
                         ? null
                         : new ProgramCode(
@@ -212,7 +232,11 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
                 number(Graphs.maps(stages)),
                 number(Graphs.reduces(stages)),
                 outputs(),
-                Map.of("rondo.speculation", String.valueOf(text("true"))),
+                Map.of(
+                        "rondo.speculation",
+                        String.valueOf(text("true")),
+                        "rondo.queue",
+                        oneIn(4) ? String.valueOf(text(pick(QUEUES))) : ""),
                 oneIn(5)
                         ? List.of()
                         : stages.stream()

@@ -104,6 +104,10 @@ final class CoreDriver {
         String id = "s" + journal.records.size();
         JobSubmission submission =
                 Graphs.submission(id, "n", List.of(new OutputTarget("o", "rondo:/" + id, false)), List.of(stages));
+        return submit(submission);
+    }
+
+    String submit(JobSubmission submission) {
         String job = ((Submitted) send(new JobCommand.Submit(submission))).job();
         send(new JobCommand.StoreDone(job, JobRecord.OutputStep.RESERVED));
         return job;

@@ -31,6 +31,22 @@ final class Graphs {
                 stages);
     }
 
+    /** The same job of another person. An empty {@code queue} is the person's own. */
+    static JobSubmission of(String person, String queue, JobSubmission job) {
+        return new JobSubmission(
+                job.submission(),
+                job.name(),
+                person,
+                job.code(),
+                job.fingerprint(),
+                job.jobFile(),
+                job.mapTasks(),
+                job.reduceTasks(),
+                job.outputs(),
+                Map.of("rondo.queue", queue),
+                job.stages());
+    }
+
     static int maps(List<StageSpec> stages) {
         return stages.stream()
                 .filter(stage -> stage.kind() == StageKind.MAP)

@@ -39,6 +39,7 @@ class JobCoreSimulationTest {
         });
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
         System.out.println(totals);
+        assertTrue(totals.seen.atLimit > 0, "no queue has reached its limit");
         assertTrue(totals.seen.secondAttempts > 0 && totals.seen.moved > 0 && totals.seen.left > 0, totals::toString);
         assertTrue(
                 totals.seen.skipped > 0 && totals.seen.preempted > 0 && totals.seen.notMadeAgain > 0, totals::toString);

@@ -35,6 +35,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -242,16 +243,21 @@ class JobCoreTest {
     }
 
     @Test
-    void aReduceThatWaitsKeepsOtherJobsOut() {
+    void aReduceThatWaitsGivesItsSlotToAnotherJob() {
         String job = aQuarterDone();
+        assertEquals(List.of(reduce(job, 0, 0)), driver.poll("w", map(job, 1, 0)));
         String other = driver.submit(8, 2, "rondo:/other");
+
+        Work work = driver.work("w", 2, false, List.of(map(job, 1, 0), reduce(job, 0, 0)), List.of());
+
+        assertEquals(List.of(reduce(job, 0, 0)), work.cancel());
         assertEquals(
-                List.of(reduce(job, 0, 0)),
-                driver.poll("w", map(job, 1, 0)),
-                "its own job's reduce comes before the other's map");
-        assertEquals(List.of(), driver.poll("w", map(job, 1, 0), reduce(job, 0, 0)));
-        driver.report("w", done(map(job, 1, 0)));
-        assertEquals(List.of(map(other, 0, 0)), driver.poll("w", reduce(job, 0, 0)));
+                List.of(map(other, 0, 0)),
+                work.start().stream().map(one -> one.attempt()).toList());
+        assertEquals(
+                List.of(),
+                driver.poll("v", map(job, 2, 0), map(job, 3, 0)),
+                "none starts early while another job waits");
     }
 
     @Test

@@ -6,13 +6,17 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks what must hold after every event of a simulated history. */
 final class JobInvariants {
@@ -44,6 +48,7 @@ final class JobInvariants {
         long skipped;
         long preempted;
         long notMadeAgain;
+        long atLimit;
 
         void add(Seen other) {
             secondAttempts += other.secondAttempts;
@@ -53,6 +58,7 @@ final class JobInvariants {
             skipped += other.skipped;
             preempted += other.preempted;
             notMadeAgain += other.notMadeAgain;
+            atLimit += other.atLimit;
         }
     }
 
@@ -79,6 +85,7 @@ final class JobInvariants {
      * heard.
      */
     void decided(SimMaster master, List<JobRecord> records) {
+        checkLimits(master.core.state(), records);
         for (JobRecord record : records) {
             if (record instanceof JobRecord.MapLost lost) {
                 Job job = world(master, lost.job());
@@ -100,6 +107,39 @@ final class JobInvariants {
                 require(!there || gone(master, worker), ended + " though the attempt runs");
             }
         }
+    }
+
+    /** A queue gets no further slot beyond its limit. */
+    private void checkLimits(JobMasterState state, List<JobRecord> records) {
+        List<AttemptId> more = records.stream()
+                .filter(JobRecord.Assigned.class::isInstance)
+                .map(JobChanges::task)
+                .toList();
+        for (AttemptId id : more) {
+            String queue = state.job(id.job()).submission().queue();
+            int limit = state.queues().inForce(queue).limit();
+            long after = slots(state, queue, more);
+            require(
+                    after <= Math.max(limit, slots(state, queue, List.of())),
+                    more + " take " + queue + " beyond " + limit);
+            seen.atLimit += after == limit ? 1 : 0;
+        }
+    }
+
+    /** An attempt whose inputs are not complete shares its slot with another one of its job. */
+    private static long slots(JobMasterState state, String queue, List<AttemptId> more) {
+        long slots = 0;
+        for (Job job : state.active()) {
+            if (job.state() == JobState.RUNNING && job.submission().queue().equals(queue)) {
+                slots += Collections.max(Stream.concat(job.running().stream().map(Attempt::id), more.stream())
+                        .filter(id -> id.job().equals(job.id()) && id.kind() != StageKind.OUTPUT)
+                        .collect(Collectors.partitioningBy(
+                                id -> job.schedule().of(job.graph().find(id.stage())) == Readiness.EARLY,
+                                Collectors.counting()))
+                        .values());
+            }
+        }
+        return slots;
     }
 
     private static boolean hasLostAnOutput(StageTasks tasks) {

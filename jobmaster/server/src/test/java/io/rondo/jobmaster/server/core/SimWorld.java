@@ -48,6 +48,9 @@ final class SimWorld {
         for (int i = simulation.below(4); i >= 0; i--) {
             clients.add(new SimClient(this, i, submission("s" + i)));
         }
+        for (int i = simulation.below(4); i > 0; i--) {
+            simulation.between(1, 30_000, this::changeQueue);
+        }
         simulation.after(FAULTY_MILLIS, this::heal);
         simulation.between(500, 20_000, this::causeFault);
     }
@@ -61,7 +64,21 @@ final class SimWorld {
         }
         int kind = simulation.below(12);
         String name = kind == 0 ? "poisoned" : kind == 1 ? "exists" : "good";
-        return Graphs.submission(id, name, outputs, new RandomStages(simulation::below).graph());
+        return Graphs.of(
+                person(), "", Graphs.submission(id, name, outputs, new RandomStages(simulation::below).graph()));
+    }
+
+    private String person() {
+        return simulation.onceIn(2) ? "ann" : "bob";
+    }
+
+    /** The last limit stays, so jobs must end under it. */
+    private void changeQueue() {
+        String limit = simulation.onceIn(3) ? "none" : String.valueOf(1 + simulation.below(3));
+        call(
+                QueueCommands.set("user." + person() + " limit=" + limit + " share=" + (1 + simulation.below(3))
+                        + " priority=" + simulation.below(2)),
+                answer -> {});
     }
 
     boolean exists(String job) {

@@ -49,6 +49,11 @@ class StagesTest {
         return new StageSpec(stage.number(), "", stage.tasks(), stage.reads(), List.of(awaited), stage.writes());
     }
 
+    private void submitWithLowerPriority(int maps) {
+        driver.send(QueueCommands.set("user.other priority=-1"));
+        driver.submit(Graphs.of("other", "", CoreDriver.submission(maps, 0, "rondo:/other")));
+    }
+
     private String chain() {
         return driver.submit(stage(MAP, 1), stage(REDUCE, 1, MAP), stage(REDUCE2, 1, REDUCE));
     }
@@ -154,7 +159,7 @@ class StagesTest {
     @Test
     void aWaitingReduceSharesItsSlotOnlyWithWhatItReads() {
         driver.submit(stage(MAP, 1), stage(REDUCE, 1, MAP), stage(MAP2, 1));
-        chain();
+        submitWithLowerPriority(1);
         AttemptId map = runs("w", "map-00000-0");
         AttemptId reduce = gets("w", "reduce-00000-0");
         cannotFetch(reduce, map, "w");
@@ -174,15 +179,17 @@ class StagesTest {
     @Test
     void noMapIsPrefetchedBehindTheReduceOfAnotherJob() {
         driver.submit(stage(MAP, 100), stage(REDUCE, 1, MAP));
-        driver.work("w", 100, true, List.of(), List.of())
+        submitWithLowerPriority(100);
+        driver.work("w", 101, true, List.of(), List.of())
                 .start()
                 .forEach(map -> driver.report("w", driver.end(map.attempt())));
-        driver.submit(stage(MAP, 100));
+        AttemptId reduce =
+                driver.work("w", 1, false, List.of(), List.of()).start().get(0).attempt();
+        assertEquals("reduce-00000-0", reduce.name());
         assertEquals(
-                List.of("reduce-00000-0"),
-                driver.work("w", 1, false, List.of(), List.of()).start().stream()
-                        .map(one -> one.attempt().name())
-                        .toList());
+                List.of(),
+                driver.work("w", 1, false, List.of(reduce), List.of()).start());
+        assertEquals(1, driver.core.state().atWorkers().running("w").size());
     }
 
     @Test
