@@ -1,0 +1,10 @@
+The libraries in lib/, each with the licences that its makers offer. The directories beside this file hold the licence
+texts and notices that the jars carry. The jars in lib/client and lib/spark contain some of the same libraries.
+<#list dependencyMap as entry>
+<#assign library = entry.getKey()/>
+
+${library.artifactId}-${library.version} (${library.groupId}) ${library.url!""}
+<#list library.licenses as license>
+    ${license.name!""} ${license.url!""}
+</#list>
+</#list>
