@@ -150,17 +150,24 @@ use_class_archive() { # directory, key
 }
 
 make_class_archive() { # directory
-  local work version
+  local work version trained="$jars/engine/*"
   printf 'Preparing a quick start at this place, once...\n' >&2
   rm -f "$1/classes.of" "$1/classes.jsa"
   work=$(mktemp -d) || return 0
   engine_flags 256
   same_locale
+  # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
+  # that leads to the real jars afterwards.
+  if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
+    trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
+  fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
   RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" -Duser.home="$work" \
-    -Djava.util.logging.config.file="$root/bin/logging.properties" -cp "$jars/engine/*" \
+    -Djava.util.logging.config.file="$root/bin/logging.properties" -cp "$trained" \
     io.rondo.minicluster.command.TrainingRun "$work" \
     </dev/null >/dev/null 2>&1 && mv -f "$work/classes.jsa" "$1/" || rm -f "$1/classes.jsa"
+  if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
+  chmod -R u+w "$work"
   rm -rf "$work"
   [ -f "$1/classes.jsa" ] && return 0
   version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
