@@ -86,7 +86,8 @@ build() { # name, modules, a profile that has them
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
     : >"$unfinished"
     if ! (cd "$root" && maven -B -q "-Pquick${3:+,$3}" -pl "$2" -am $afresh package dependency:copy-dependencies \
-      -DincludeScope=runtime -DoutputDirectory="$lib.new" -Dmdep.useSubDirectoryPerType=false) >"$root/.rondo/build.log" 2>&1; then
+      -DincludeScope=runtime -DexcludeGroupIds=org.junit,org.opentest4j,org.apiguardian \
+      -DoutputDirectory="$lib.new" -Dmdep.useSubDirectoryPerType=false) >"$root/.rondo/build.log" 2>&1; then
       tail -n 30 "$root/.rondo/build.log" >&2
       fail "The build failed; the whole log is in $root/.rondo/build.log."
     fi

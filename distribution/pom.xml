@@ -12,6 +12,8 @@
   <name>rondo-distribution</name>
   <description>The archive that runs with a JRE alone.</description>
   <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>
     <rondo.spark-jar>none</rondo.spark-jar>
   </properties>
@@ -155,6 +157,12 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
