@@ -28,6 +28,7 @@
     <module>framework/base</module>
     <module>framework/authority</module>
     <module>framework/command</module>
+    <module>framework/logging</module>
     <module>framework/testing</module>
     <module>coordination</module>
     <module>dfs/client</module>
@@ -187,6 +188,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-command</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-logging</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -420,11 +426,6 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>

@@ -89,8 +89,8 @@
       <artifactId>commons-cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-logging</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

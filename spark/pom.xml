@@ -112,6 +112,7 @@
                   <exclude>org.bouncycastle:*</exclude>
                   <!-- Logging and native code are Spark's. -->
                   <exclude>org.slf4j:*</exclude>
+                  <exclude>io.rondo:rondo-logging</exclude>
                   <exclude>at.yawk.lz4:*</exclude>
                   <exclude>com.github.luben:*</exclude>
                   <exclude>org.xerial.snappy:*</exclude>

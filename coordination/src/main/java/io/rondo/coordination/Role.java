@@ -9,4 +9,9 @@ public enum Role {
     public String label() {
         return this == NAMESPACE ? "keeper" : "jobmaster"; // stored in ZooKeeper, so it cannot change
     }
+
+    /** Returns the role's name for people. */
+    public String title() {
+        return this == NAMESPACE ? "namespace leader" : "jobmaster";
+    }
 }

@@ -44,8 +44,9 @@ public final class EmbeddedEngine extends ForwardingEngine {
             Closer parts = new Closer();
             try {
                 Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
+                MiniClusterSettings shape = new MiniClusterSettings(data, true, 1, 1, 1, settings);
                 return new EmbeddedEngine(
-                        parts.add(MiniCluster.start(new MiniClusterSettings(data, true, 1, 1, 1, settings))), parts);
+                        parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), false)), parts);
             } catch (RuntimeException e) {
                 parts.close();
                 throw e;

@@ -76,8 +76,14 @@ public final class MiniCluster implements AutoCloseable {
     private final JobClient jobs;
     private final Rondo client;
 
-    /** @param data the cluster's directory; closed with the cluster */
-    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks) {
+    private final boolean keepsLogs;
+
+    /**
+     * @param data the cluster's directory; closed with the cluster
+     * @param keepsLogs false if nobody could read attempts' logs later, so that tasks just print
+     */
+    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean keepsLogs) {
+        this.keepsLogs = keepsLogs;
         this.shape = shape;
         closer.add(data);
         this.networks = closer.add(networks);
@@ -117,7 +123,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Starts a cluster with other networks, for example so that other processes can reach it. */
     public static MiniCluster start(MiniClusterSettings shape, Networks networks) {
-        return new MiniCluster(shape, shape.takeDirectory(), networks);
+        return new MiniCluster(shape, shape.takeDirectory(), networks, true);
     }
 
     private StoreSettings storeSettings(Settings settings) {
@@ -310,12 +316,13 @@ public final class MiniCluster implements AutoCloseable {
     private void startWorker(int number) {
         Worker worker = closer.add(Worker.start(
                 WorkerSettings.of(
-                        shape.settings(),
-                        "worker-" + number,
-                        shape.data().resolve("scratch-" + number),
-                        networks.bind(),
-                        networks.host(),
-                        shape.workers()),
+                                shape.settings(),
+                                "worker-" + number,
+                                shape.data().resolve("scratch-" + number),
+                                networks.bind(),
+                                networks.host(),
+                                shape.workers())
+                        .keepingLogs(keepsLogs),
                 networks.rpc(PeerRole.WORKER),
                 networks.bulk(PeerRole.WORKER),
                 masterAddresses(),

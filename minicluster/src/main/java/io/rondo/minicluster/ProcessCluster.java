@@ -236,6 +236,9 @@ public final class ProcessCluster implements AutoCloseable {
             words.addAll(List.of("-D", SettingKey.BIND.key() + "=" + machines.address(name)));
         }
         words.addAll(List.of("-D", SettingKey.SECRETS.key() + "=" + secrets.of(name)));
+        for (SettingKey key : List.of(SettingKey.LOG_LEVEL, SettingKey.LOG_DIRECTORY)) {
+            words.addAll(List.of("-D", key.key() + "=" + shape.settings().text(key)));
+        }
         return processes.spawn(name, ZooKeeperCommand.class, 256, words.toArray(String[]::new));
     }
 

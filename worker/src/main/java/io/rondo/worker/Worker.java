@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.transfer.BulkNetwork;
@@ -16,6 +17,7 @@ import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -27,6 +29,8 @@ import io.rondo.worker.commit.OutputActionRunner;
 import io.rondo.worker.host.ChildJvmTaskRunner;
 import io.rondo.worker.host.InProcessTaskRunner;
 import io.rondo.worker.host.TaskRunner;
+import io.rondo.worker.log.AttemptLog;
+import io.rondo.worker.log.LogShipper;
 import io.rondo.worker.resources.WorkerMemory;
 import io.rondo.worker.shuffle.MapOutputService;
 import io.rondo.worker.shuffle.OutputMigrator;
@@ -56,9 +60,13 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
     /** Pause after a master has refused the worker, for example because of its version. */
     private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(10);
+
+    /** For logs that the master does not have yet. */
+    private static final long LOG_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private static final String MEMORY_ADVICE = "give more with RONDO_HEAP_MB";
 
@@ -71,6 +79,7 @@ public final class Worker implements AutoCloseable {
     private final Closer closer = new Closer();
     private final String bulkAddress;
     private final ReportQueue reports;
+    private final LogShipper logs;
     /** Discards attempts that a poll starts while the worker closes. */
     private final ExecutorService threads = new ThreadPoolExecutor(
             0,
@@ -126,17 +135,21 @@ public final class Worker implements AutoCloseable {
                         mapOutputs,
                         job -> master.call(WorkerProtocol.CERTIFY_TASKS, new WorkerProtocol.DescribeJob(job), TIMEOUT)
                                 .pem())
-                : new InProcessTaskRunner(new AttemptEnvironment(
-                        settings.id(),
-                        store,
-                        storages,
-                        master,
-                        bulk,
-                        mapOutputs,
-                        settings.scratch(),
-                        new WorkerMemory(settings.memoryBytes(), settings.slots()),
-                        MEMORY_ADVICE));
+                : new InProcessTaskRunner(
+                        new AttemptEnvironment(
+                                settings.id(),
+                                store,
+                                storages,
+                                master,
+                                bulk,
+                                mapOutputs,
+                                settings.scratch(),
+                                new WorkerMemory(settings.memoryBytes(), settings.slots()),
+                                MEMORY_ADVICE),
+                        settings.keepsLogs());
         closer.add(runner);
+        this.logs = closer.add(
+                new LogShipper(batch -> master.call(LogProtocol.APPEND, batch, LOG_TIMEOUT), LOG_BYTES, TIMEOUT));
         this.reports = new ReportQueue(settings.id(), new JobMasterClient(masters, rpc), running.keySet());
         JobMasterClient polled = new JobMasterClient(masters, rpc);
         start("worker-poll", () -> poll(polled));
@@ -255,11 +268,12 @@ public final class Worker implements AutoCloseable {
     }
 
     private void start(Assignment assignment) {
-        RunningAttempt attempt = new RunningAttempt(assignment.attempt(), this::passOn);
+        AttemptLog log = logs.open(assignment.attempt());
+        RunningAttempt attempt = new RunningAttempt(assignment.attempt(), report -> passOn(report, log));
         if (!closed && running.putIfAbsent(assignment.attempt(), attempt) == null) {
             slots.run(attempt.id(), () -> {
                 if (!attempt.cancelled()) {
-                    reports.add(run(assignment, attempt));
+                    reportEnd(run(assignment, attempt, log), log);
                 }
             });
         }
@@ -269,14 +283,27 @@ public final class Worker implements AutoCloseable {
      * Passes on a report of a running attempt. Only an attempt that has timed out sends its end here; its slot is
      * freed.
      */
-    private void passOn(Report report) {
-        reports.add(report);
+    private void passOn(Report report, AttemptLog log) {
         if (report.isEnd()) {
+            reportEnd(report, log);
             slots.free(report.attempt());
+        } else {
+            reports.add(report);
         }
     }
 
-    private Report run(Assignment assignment, RunningAttempt attempt) {
+    /** The log goes first, so that whoever learns of the end can read all of it. */
+    private void reportEnd(Report end, AttemptLog log) {
+        if (end instanceof Report.Failed failed && running.containsKey(end.attempt()) && ProcessLog.isOfDaemon()) {
+            LOG.warn(
+                    "Attempt {} has failed: {}",
+                    end.attempt(),
+                    failed.code()); // the message may contain the job's data
+        }
+        log.end(end instanceof Report.Failed, () -> reports.add(end));
+    }
+
+    private Report run(Assignment assignment, RunningAttempt attempt, AttemptLog log) {
         FaultPoint.ATTEMPT_BEGINS.reached();
         try {
             awaitCleaning(attempt.id().job());
@@ -284,7 +311,7 @@ public final class Worker implements AutoCloseable {
             return assignment instanceof Assignment.RunOutput work
                             && !submission.outputs().get(work.output()).isSink()
                     ? outputActions.run(work, submission)
-                    : runner.run(assignment, submission, attempt);
+                    : runner.run(assignment, submission, attempt, log);
         } catch (RondoException e) {
             return new Report.Failed(attempt.id(), e.kind(), e.code(), e.getMessage(), "", "");
         } catch (RuntimeException | Error e) { // without a report the job would wait forever

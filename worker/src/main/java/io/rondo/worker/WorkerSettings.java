@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param memoryBytes for all slots together
  * @param scratch the directory for map outputs and spills
  * @param processes how to start processes for users' code; empty to run it in the worker's process
+ * @param keepsLogs whether what tasks print in the worker's process is kept with their attempts
  */
 public record WorkerSettings(
         String id,
@@ -22,7 +23,8 @@ public record WorkerSettings(
         Path scratch,
         int slots,
         long memoryBytes,
-        Optional<TaskProcesses> processes) {
+        Optional<TaskProcesses> processes,
+        boolean keepsLogs) {
     private static final double MEMORY_SHARE = 0.4;
 
     /** @param sharing number of workers that share this process's memory and processors */
@@ -47,7 +49,7 @@ public record WorkerSettings(
 
     /** Settings of a worker that runs users' code in its own process. */
     public WorkerSettings(String id, String host, Address bulkBind, Path scratch, int slots, long memoryBytes) {
-        this(id, host, bulkBind, scratch, slots, memoryBytes, Optional.empty());
+        this(id, host, bulkBind, scratch, slots, memoryBytes, Optional.empty(), true);
     }
 
     Optional<TaskUsers> taskUsers() {
@@ -56,11 +58,17 @@ public record WorkerSettings(
 
     /** The same settings with another scratch directory. */
     WorkerSettings in(Path directory) {
-        return new WorkerSettings(id, host, bulkBind, directory, slots, memoryBytes, processes);
+        return new WorkerSettings(id, host, bulkBind, directory, slots, memoryBytes, processes, keepsLogs);
     }
 
     /** The same settings, with a separate process for each job. */
     public WorkerSettings with(TaskProcesses taskProcesses) {
-        return new WorkerSettings(id, host, bulkBind, scratch, slots, memoryBytes, Optional.of(taskProcesses));
+        return new WorkerSettings(
+                id, host, bulkBind, scratch, slots, memoryBytes, Optional.of(taskProcesses), keepsLogs);
+    }
+
+    /** The same settings, with or without logs of attempts. */
+    public WorkerSettings keepingLogs(boolean keeps) {
+        return new WorkerSettings(id, host, bulkBind, scratch, slots, memoryBytes, processes, keeps);
     }
 }

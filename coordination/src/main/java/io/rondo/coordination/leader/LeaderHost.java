@@ -114,7 +114,8 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
                                 spec.records(),
                                 spec.clock(),
                                 effect -> serving.thenRun(() -> run(term, effect)),
-                                reason -> loopEnded(term, reason)),
+                                reason -> loopEnded(term, reason),
+                                spec.journaled()),
                         limits);
                 FaultPoint.STATE_RECOVERED.reached();
                 failure = null;
@@ -123,10 +124,10 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
             } catch (RuntimeException | Error e) {
                 // Any failure ends the term: a leader without a loop would keep others from leading.
                 if (term.isOver()) {
-                    LOG.info("the {} term {} ended while its state was recovered", role.label(), term.epoch());
+                    LOG.info("the {} term {} ended while its state was recovered", role.title(), term.epoch());
                     return;
                 }
-                LOG.error("the {} cannot recover its state", role.label(), e);
+                LOG.error("the {} cannot recover its state", role.title(), e);
                 failure = new Failure(
                         term.epoch(), new RondoException(ErrorKind.RETRYABLE, ErrorCode.VIEW_UNREADABLE, reason(e), e));
                 fail(term, "recovery failed: " + e);
@@ -181,7 +182,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("{} is closed and does not run {}", role.label(), effect, e);
+            LOG.debug("{} is closed and does not run {}", role.title(), effect, e);
         }
     }
 
@@ -189,7 +190,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         try {
             spec.effects().accept(term, effect);
         } catch (RuntimeException e) {
-            LOG.warn("{}: an effect failed: {}", role.label(), effect, e);
+            LOG.warn("{}: an effect failed: {}", role.title(), effect, e);
         }
     }
 

@@ -7,6 +7,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Function;
  * @param cores makes a new core for each term
  * @param records the format of the journal's records
  * @param effects runs an effect; called on separate threads, may block, and may be called twice for an effect
+ * @param journaled is shown each new record when it is durable, in order; the leader waits for it
  */
 public record LeaderSpec<C, R, E>(
         Role role,
@@ -24,4 +26,18 @@ public record LeaderSpec<C, R, E>(
         Function<Term, Core<C, R, E>> cores,
         Wire<R> records,
         Clock clock,
-        BiConsumer<Term, E> effects) {}
+        BiConsumer<Term, E> effects,
+        Consumer<R> journaled) {
+
+    /** A leader whose records nobody watches. */
+    public LeaderSpec(
+            Role role,
+            String advertised,
+            SnapshotStore snapshots,
+            Function<Term, Core<C, R, E>> cores,
+            Wire<R> records,
+            Clock clock,
+            BiConsumer<Term, E> effects) {
+        this(role, advertised, snapshots, cores, records, clock, effects, change -> {});
+    }
+}

@@ -1,5 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
+import io.rondo.base.net.RefusalLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,6 +101,7 @@ final class AuthenticatedConnection extends NIOServerCnxn {
         if (credential.matches(password(first))) {
             addAuthInfo(credential.id());
         } else {
+            RefusalLog.refused(getRemoteSocketAddress(), "It has not shown this cluster's zookeeper.secret.");
             first.putLong(SESSION_AT, NO_SESSION);
         }
     }

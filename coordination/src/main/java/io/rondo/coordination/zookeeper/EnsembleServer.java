@@ -4,6 +4,7 @@ import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.StateLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
@@ -148,6 +149,15 @@ public final class EnsembleServer implements AutoCloseable {
         @Override
         public IOException failure() {
             return storage.failure(listens());
+        }
+
+        @Override
+        public StateLog.State state() {
+            return switch (running.getPeerState()) {
+                case LOOKING -> StateLog.State.trouble("serves nobody until it finds a majority of its ensemble");
+                case LEADING -> StateLog.State.fine("leads its ensemble");
+                case FOLLOWING, OBSERVING -> StateLog.State.fine("follows the leader of its ensemble");
+            };
         }
 
         /** Called when ZooKeeper wants to end its process. */

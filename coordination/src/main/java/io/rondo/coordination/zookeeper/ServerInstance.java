@@ -1,11 +1,17 @@
 package io.rondo.coordination.zookeeper;
 
+import io.rondo.base.log.StateLog;
 import java.io.IOException;
 
 /** One run of a ZooKeeper server. */
 interface ServerInstance extends AutoCloseable {
     /** Returns why the server must be restarted, or null. */
     IOException failure();
+
+    /** Returns the server's part in its ensemble, for the log. */
+    default StateLog.State state() {
+        return StateLog.State.fine("serves alone");
+    }
 
     @Override
     void close();

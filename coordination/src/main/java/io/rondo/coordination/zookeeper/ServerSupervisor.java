@@ -5,10 +5,12 @@ import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.log.StateLog;
 import io.rondo.base.time.Backoff;
 import io.rondo.base.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,7 @@ final class ServerSupervisor implements AutoCloseable {
 
     private static final long CHECK_MILLIS = 500;
 
+    private final StateLog states = new StateLog(LOG);
     private final Path data;
     private final Ballast ballast;
     private final Supplier<ServerInstance> starter;
@@ -79,6 +82,9 @@ final class ServerSupervisor implements AutoCloseable {
             run.close();
             run = null;
             ballast.release();
+        }
+        if (run != null) {
+            states.update(Map.of("This ZooKeeper server", run.state()));
         }
         if (run == null && !timer.isShutdown() && freeBytes() >= FULL_BYTES && Clock.SYSTEM.nanos() - next >= 0) {
             restart();

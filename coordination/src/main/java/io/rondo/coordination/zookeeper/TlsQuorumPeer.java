@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.net.ConnectionLimits;
 import io.rondo.base.net.LimitedAccepts;
+import io.rondo.base.net.RefusalLog;
 import io.rondo.base.net.Tls;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
@@ -40,8 +41,6 @@ import org.apache.zookeeper.server.quorum.UnifiedServerSocket.UnifiedSocket;
 import org.apache.zookeeper.server.quorum.auth.NullQuorumAuthLearner;
 import org.apache.zookeeper.server.quorum.auth.NullQuorumAuthServer;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A server of an ensemble whose three ports require a certificate of ZooKeeper's authority. TLS is ZooKeeper's own.
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * elections.
  */
 final class TlsQuorumPeer extends QuorumPeer {
-    private static final Logger LOG = LoggerFactory.getLogger(TlsQuorumPeer.class);
+
     private static final int MAX_CONNECTIONS = 10_000;
     /** Servers do not report closed connections, so these count until newer ones replace them. */
     private static final int MAX_SERVER_CONNECTIONS = 1_000;
@@ -155,7 +154,7 @@ final class TlsQuorumPeer extends QuorumPeer {
                     limits);
             return true;
         } catch (IOException | RondoException e) {
-            LOG.debug("a server was refused: {}", e.toString());
+            RefusalLog.refused(socket.getRemoteSocketAddress(), "It is no server of this ensemble: " + e.getMessage());
             return false;
         }
     }

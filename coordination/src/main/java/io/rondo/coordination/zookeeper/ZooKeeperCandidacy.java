@@ -122,7 +122,7 @@ final class ZooKeeperCandidacy implements Candidacy {
                     // The listener for lost sessions did not know the term yet.
                     begun.end("the session was lost as it began");
                 }
-                LOG.info("{} begins the {} term {}", advertised, role.label(), begun.epoch());
+                LOG.info("{} was elected {} for term {}", advertised, role.title(), begun.epoch());
                 listener.granted(begun);
                 return;
             } catch (RondoException e) {
@@ -132,7 +132,7 @@ final class ZooKeeperCandidacy implements Candidacy {
                 run(this::join);
                 return;
             } catch (Exception e) {
-                LOG.info("the {} term did not begin: {}", role.label(), e.toString());
+                LOG.info("the {} term did not begin: {}", role.title(), e.toString());
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }

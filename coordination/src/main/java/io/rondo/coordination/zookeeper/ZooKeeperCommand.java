@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
+import org.slf4j.LoggerFactory;
 
 /** {@code bin/zookeeper}: runs a ZooKeeper server, alone on loopback or as one of an ensemble. */
 public final class ZooKeeperCommand extends DaemonCommand {
@@ -78,7 +79,8 @@ public final class ZooKeeperCommand extends DaemonCommand {
                     "bad-secrets", "A ZooKeeper server needs the secret of the role zookeeper, which is not there.");
         }
         if (secrets.isEmpty()) {
-            System.err.println("There is no rondo.secrets: this ZooKeeper serves every user of this machine.");
+            LoggerFactory.getLogger(ZooKeeperCommand.class)
+                    .warn("There is no rondo.secrets: this ZooKeeper serves every user of this machine.");
         }
         return secrets.zooKeeper();
     }

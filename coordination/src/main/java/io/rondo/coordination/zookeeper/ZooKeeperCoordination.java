@@ -3,11 +3,15 @@ package io.rondo.coordination.zookeeper;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.SnapshotStore;
+import io.rondo.base.log.Outage;
+import io.rondo.base.log.ProcessLog;
+import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Membership;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.StoredSnapshot;
+import java.time.Duration;
 import java.util.Optional;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
@@ -29,6 +33,21 @@ public final class ZooKeeperCoordination implements Coordination {
         this.session = new ZooKeeperSession(client);
         this.membership = new ZooKeeperMembership(client);
         this.levels = new FeatureLevelNode(session, membership, supported);
+        if (ProcessLog.isOfDaemon()) {
+            logOutages(client);
+        }
+    }
+
+    private static void logOutages(CuratorFramework client) {
+        String servers = client.getZookeeperClient().getCurrentConnectionString();
+        Outage outage = new Outage(LOG, "ZooKeeper at " + servers, Duration.ZERO, Clock.SYSTEM);
+        client.getConnectionStateListenable().addListener((same, state) -> {
+            if (state.isConnected()) {
+                outage.succeeded();
+            } else {
+                outage.failed("the connection is lost, so this process cannot lead");
+            }
+        });
     }
 
     /**

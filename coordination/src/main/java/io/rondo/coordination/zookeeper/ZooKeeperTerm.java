@@ -127,7 +127,7 @@ final class ZooKeeperTerm implements Term {
             over = true;
         }
         if (first) {
-            LOG.info("the {} term {} is over: {}", role.label(), epoch, reason);
+            LOG.info("Term {} as {} is over: {}", epoch, role.title(), reason);
             renewal.shutdown();
             executor.shutdown();
             onOver.accept(this);

@@ -5,7 +5,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.SpellingSuggestion;
-import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -66,24 +65,11 @@ public abstract class Command {
     public final void start(String[] args) {
         Integer results = Integer.getInteger("io.rondo.results-descriptor");
         if (results != null) {
-            System.setOut(inherited(results));
+            // bin/submit has moved standard output there.
+            System.setOut(new PrintStream(
+                    new FileOutputStream(InheritedDescriptor.of(results)), true, StandardCharsets.UTF_8));
         }
         System.exit(execute(args).number());
-    }
-
-    /**
-     * Opens the descriptor to which bin/submit has moved standard output. Java has no public way to it, and opening
-     * /dev/fd fails for a socket and loses the position in a file.
-     */
-    private static PrintStream inherited(int number) {
-        try {
-            Object descriptor = Class.forName("sun.nio.ch.IOUtil")
-                    .getMethod("newFD", int.class)
-                    .invoke(null, number);
-            return new PrintStream(new FileOutputStream((FileDescriptor) descriptor), true, StandardCharsets.UTF_8);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Java cannot write to the file descriptor " + number, e);
-        }
     }
 
     public final ExitCode execute(String[] args) {
@@ -178,6 +164,11 @@ public abstract class Command {
             print(printout.text());
         }
         return printout.exit();
+    }
+
+    /** Standard output, for a result that comes bit by bit. */
+    protected final PrintStream results() {
+        return out;
     }
 
     private static ExitCode exitCode(Throwable e) {

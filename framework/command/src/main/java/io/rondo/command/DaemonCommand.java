@@ -3,6 +3,7 @@ package io.rondo.command;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
@@ -10,14 +11,22 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A command that runs a daemon until it is stopped. It prints {@code ready ADDRESS} when the daemon is ready. */
 public abstract class DaemonCommand extends Command {
+    private static final Logger LOG = LoggerFactory.getLogger(DaemonCommand.class);
+
+    private final String daemon;
+
     protected DaemonCommand(String name, String purpose) {
         super(name, "", purpose);
+        this.daemon = name;
     }
 
     @Override
@@ -40,15 +49,30 @@ public abstract class DaemonCommand extends Command {
     protected final ExitCode run(CommandLine line) throws InterruptedException {
         Settings settings = SettingOptions.with(given(line));
         Closer closer = new Closer();
+        Optional<Path> logs = Optional.of(settings.text(SettingKey.LOG_DIRECTORY))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of);
+        closer.add(ProcessLog.openForDaemon(daemon, settings.text(SettingKey.LOG_LEVEL), logs));
         String address;
         try {
             address = serve(line, settings, closer);
         } catch (RuntimeException e) {
+            if (logs.isPresent()) { // standard error gets the message anyway
+                LOG.error("bin/{} cannot start: {}", daemon, e.getMessage());
+            }
             closer.close();
             throw e;
         }
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, e) -> LOG.error("The thread {} has failed", thread.getName(), e));
+        LOG.info(
+                "bin/{} runs as {}, process {}",
+                daemon,
+                address,
+                ProcessHandle.current().pid());
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            LOG.info("bin/{} stops", daemon);
             closer.close();
             stopped.countDown();
         }));

@@ -2,6 +2,7 @@ package io.rondo.command;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.command.Command.UsageException;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,8 +38,12 @@ public final class SettingOptions {
         return given;
     }
 
-    /** The settings of the user's file, overridden by {@code given}. */
+    /** The settings of the user's file, overridden by {@code given}. A given log level takes effect. */
     public static Settings with(Map<String, String> given) {
-        return Settings.load(Settings.file(), given);
+        Settings settings = Settings.load(Settings.file(), given);
+        if (given.containsKey(SettingKey.LOG_LEVEL.key())) { // a level in the file is meant for daemons
+            ProcessLog.setLevels(settings.text(SettingKey.LOG_LEVEL));
+        }
+        return settings;
     }
 }

@@ -29,9 +29,9 @@ final class JobsCommand extends ClusterCommand {
     private static final long POLL_MILLIS = 500;
     private static final Set<String> ALONE = Set.of("list", "workers");
     private static final Set<String> WITH_NAME = Set.of("show", "why", "wait", "kill", "remove", "drain", "undrain");
-    private static final String ACTIONS =
-            "list | show JOB | why JOB | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER | "
-                    + QueueAction.USAGE;
+    private static final String ACTIONS = "list | show JOB | why JOB | logs JOB [ATTEMPT]"
+            + " | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER | "
+            + QueueAction.USAGE;
 
     JobsCommand() {
         super(
@@ -39,6 +39,7 @@ final class JobsCommand extends ClusterCommand {
                 ACTIONS,
                 "Lists, shows and kills jobs. wait blocks until a job is over and has the exit codes of bin/submit."
                         + " why says why a job took as long as it did, and what to change."
+                        + " logs prints what the tasks have printed and logged; with --json, an object for each line."
                         + " remove deletes a job that the master could not read,"
                         + " or gives up the sinks that keep a job from ending."
                         + " workers lists the workers. drain lets a worker"
@@ -61,6 +62,7 @@ final class JobsCommand extends ClusterCommand {
                         "state", "STATE", "list only jobs in this state: " + String.join(", ", JobFilter.STATES)))
                 .addOption(option("name", "TEXT", "list only jobs whose name contains this, in any case"))
                 .addOption(option("last", "N", "list so many jobs (" + ListAction.DEFAULT_LIMIT + ")"))
+                .addOption(LogsAction.followOption())
                 .addOption(jsonOption());
     }
 
@@ -72,6 +74,7 @@ final class JobsCommand extends ClusterCommand {
             return queue(line, new QueueAction(words.subList(1, words.size())));
         }
         boolean known = ALONE.contains(verb) && words.size() == 1 || WITH_NAME.contains(verb) && words.size() == 2;
+        known |= verb.equals("logs") && (words.size() == 2 || words.size() == 3);
         if (!known) {
             throw new UsageException("Unknown action. Use one of: " + ACTIONS + ".", null);
         }
@@ -109,6 +112,8 @@ final class JobsCommand extends ClusterCommand {
                                     ? JobJson.job(end, outputs(jobs, end.job()))
                                     : end.job() + " " + ProgressDisplay.word(end.state()) + ".");
                 }
+                case "logs" ->
+                    new LogsAction(jobs, words.subList(1, words.size()), json, results()).run(line.hasOption("follow"));
                 case "remove" -> remove(connection, words.get(1));
                 case "workers" -> {
                     List<WorkerInfo> workers = jobs.workers();

@@ -7,21 +7,26 @@ import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
+import io.rondo.command.InheritedDescriptor;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.worker.child.FromChild;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Stops its JVM, and sends the worker questions without end, whose answers nobody reads. Makes the file {@code note}
+ * Stops the reading thread, and sends the worker questions without end, whose answers nobody reads. Makes the file {@code note}
  * when the worker no longer takes any. Argument: the output.
  */
 public final class PipeBlockingJob implements Program {
-    private static final String SCRIPT = "kill -STOP $PPID; while timeout 1 cat questions; do :; done; touch note";
 
     @Override
     public void define(Plan plan, Args args) {
@@ -30,6 +35,7 @@ public final class PipeBlockingJob implements Program {
                 .write(Text.values(args.get(0)));
     }
 
+    @SuppressWarnings("removal")
     private static void block() {
         byte[] question = Wire.of(FromChild.class)
                 .encode(new FromChild.Find(1, new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0)));
@@ -37,15 +43,23 @@ public final class PipeBlockingJob implements Program {
         while (questions.hasRemaining()) {
             questions.putInt(question.length).put(question);
         }
-        try {
-            Files.write(Path.of("questions"), questions.array());
-            new ProcessBuilder("sh", "-c", SCRIPT)
-                    .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                    .start()
-                    .onExit()
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("main"))
+                .forEach(Thread::suspend);
+        PrintStream worker =
+                new PrintStream(new FileOutputStream(InheritedDescriptor.of(3)), true, StandardCharsets.UTF_8);
+        boolean taken = true;
+        while (taken) {
+            taken = CompletableFuture.runAsync(() -> worker.writeBytes(questions.array()))
+                    .thenApply(done -> true)
+                    .completeOnTimeout(false, 1, TimeUnit.SECONDS)
                     .join();
+        }
+        try {
+            Files.createFile(Path.of("note"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        new CompletableFuture<Void>().join();
     }
 }

@@ -1,8 +1,10 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -42,7 +44,11 @@ public final class Attempts implements AutoCloseable {
                     ? SinkStep.run(step, source.get(), ofWorker)
                     : new TaskAttempt(attempt, source.get(), environment).run();
         } catch (Exception | Error e) {
-            return failures.report(attempt, e, log.get());
+            Report.Failed failed = failures.report(attempt, e, log.get());
+            if (failed.kind() != ErrorKind.RETRYABLE && !attempt.cancelled()) {
+                AttemptOutput.addTrace(e instanceof UserCode.Failed ? e.getCause() : e);
+            }
+            return failed;
         } finally {
             timeouts.leave(attempt);
             attempt.end();

@@ -6,7 +6,12 @@ import io.rondo.worker.child.ToChild.MapOutputFile;
 
 /** The messages from a job's process to its worker. */
 public sealed interface FromChild
-        permits FromChild.InterimReport, FromChild.Ended, FromChild.Retain, FromChild.Release, FromChild.Find {
+        permits FromChild.InterimReport,
+                FromChild.Ended,
+                FromChild.Retain,
+                FromChild.Release,
+                FromChild.Find,
+                FromChild.Printed {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -24,4 +29,7 @@ public sealed interface FromChild
 
     /** Asks whether this worker holds a map's output. */
     record Find(long request, AttemptId map) implements FromChild {}
+
+    /** What an attempt has just printed. It is sent at once, since the process may crash. */
+    record Printed(AttemptId attempt, byte[] bytes) implements FromChild {}
 }

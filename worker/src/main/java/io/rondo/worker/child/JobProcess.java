@@ -23,11 +23,13 @@ import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.log.AttemptOutput;
 import io.rondo.worker.resources.WorkerMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,8 @@ import java.util.concurrent.Executors;
 
 /** Runs the attempts of one job in this process, each on its own thread. */
 final class JobProcess {
+    private static final int PRINTED_BYTES = 64 << 10;
+
     private final MessagePipe<ToChild, FromChild> pipe;
     private final ToChild.Begin begin;
     private final ParentMapOutputs outputs;
@@ -49,10 +53,11 @@ final class JobProcess {
 
     private static final class Running {
         private final RunningAttempt attempt;
-        private final AttemptLog log = new AttemptLog();
+        private final AttemptOutput log;
         private volatile Thread thread;
 
-        Running(RunningAttempt attempt) {
+        Running(RunningAttempt attempt, AttemptOutput log) {
+            this.log = log;
             this.attempt = attempt;
         }
     }
@@ -94,7 +99,10 @@ final class JobProcess {
         if (message instanceof ToChild.Run run) {
             Assignment assignment = run.assignment();
             RunningAttempt attempt = new RunningAttempt(assignment.attempt(), this::passOn);
-            Running one = new Running(attempt);
+            Running one = new Running(
+                    attempt,
+                    new AttemptOutput(
+                            begin.job(), begin.submission().user(), (bytes, offset, length) -> sendPrinted(attempt.id(), bytes, offset, length)));
             running.put(attempt.id(), one);
             threads.execute(() -> run(assignment, one));
         } else if (message instanceof ToChild.Cancel cancel) {
@@ -118,14 +126,8 @@ final class JobProcess {
 
     private void run(Assignment assignment, Running one) {
         one.thread = Thread.currentThread();
-        one.log.enter();
-        Report end;
-        try {
-            end = attempts.run(
-                    assignment, this::code, one.attempt, begin.submission().taskTimeout(), one.log::tail);
-        } finally {
-            AttemptLog.leave();
-        }
+        Report end = one.log.during(() -> attempts.run(
+                assignment, this::code, one.attempt, begin.submission().taskTimeout(), one.log::tail));
         running.remove(one.attempt.id());
         send(new FromChild.Ended(end));
         if (end instanceof Report.Failed failed && failed.code().equals(ErrorCode.OUT_OF_MEMORY.text())) {
@@ -139,6 +141,17 @@ final class JobProcess {
             code = JobCode.load(begin.submission(), store, directory.resolve("code"), new JobLoaders());
         }
         return code;
+    }
+
+    private void sendPrinted(AttemptId attempt, byte[] bytes, int offset, int length) {
+        try {
+            for (int at = offset; at < offset + length; at += PRINTED_BYTES) {
+                pipe.write(new FromChild.Printed(
+                        attempt, Arrays.copyOfRange(bytes, at, Math.min(offset + length, at + PRINTED_BYTES))));
+            }
+        } catch (IOException workerIsGone) {
+            TaskProcessMain.end(0);
+        }
     }
 
     private void send(FromChild message) {

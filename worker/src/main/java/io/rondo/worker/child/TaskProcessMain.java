@@ -1,18 +1,29 @@
 package io.rondo.worker.child;
 
-import java.io.FileDescriptor;
+import io.rondo.command.InheritedDescriptor;
+import io.rondo.worker.log.AttemptOutput;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.List;
 
 /**
- * The main class of a job's process. The first message on standard input names the job. When that stream ends, the
- * worker is gone, and the process ends too. All that is printed goes to standard error.
+ * The main class of a job's process. The first message from the worker names the job. When that pipe ends, the
+ * worker is gone, and the process ends too.
  */
 public final class TaskProcessMain {
     /** Exit code if an attempt ran out of memory. */
     public static final int OUT_OF_MEMORY = 97;
+
+    /**
+     * Stands before the command. It moves the worker's pipes away from standard input and output, which native code, child
+     * processes and a crashing JVM use whatever System.out is.
+     */
+    public static final List<String> LAUNCHER =
+            List.of("/bin/sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "task");
+
+    private static final int TO_WORKER = 3;
+    private static final int FROM_WORKER = 4;
 
     private TaskProcessMain() {}
 
@@ -29,11 +40,9 @@ public final class TaskProcessMain {
     }
 
     public static void main(String[] arguments) {
-        FileInputStream in = new FileInputStream(FileDescriptor.in);
-        FileOutputStream out = new FileOutputStream(FileDescriptor.out);
-        System.setIn(InputStream.nullInputStream());
-        System.setErr(AttemptLog.remembering(new FileOutputStream(FileDescriptor.err)));
-        System.setOut(System.err);
+        FileInputStream in = new FileInputStream(InheritedDescriptor.of(FROM_WORKER));
+        FileOutputStream out = new FileOutputStream(InheritedDescriptor.of(TO_WORKER));
+        AttemptOutput.intercept(false);
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);
         try {
@@ -41,7 +50,7 @@ public final class TaskProcessMain {
                 serve(pipe, begin);
             }
         } catch (IOException e) {
-            System.err.println("the worker is gone: " + e.getMessage());
+            // The worker is gone, or has no more use for this process.
         } finally {
             end(0);
         }
@@ -59,6 +68,7 @@ public final class TaskProcessMain {
         if (failure instanceof OutOfMemoryError) {
             Runtime.getRuntime().halt(OUT_OF_MEMORY);
         }
-        System.err.println("thread " + thread.getName() + " ended with " + failure);
+        System.err.print("thread " + thread.getName() + " ended with ");
+        failure.printStackTrace(System.err);
     }
 }

@@ -12,6 +12,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.child.ToChild;
+import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,11 +83,11 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     }
 
     @Override
-    public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt) {
+    public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         String job = attempt.id().job();
         try {
             begin(job);
-            return runInProcess(assignment, submission, attempt);
+            return runInProcess(assignment, submission, attempt, log);
         } finally {
             synchronized (this) {
                 idle.end(job);
@@ -101,10 +102,10 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         }
     }
 
-    private Report runInProcess(Assignment assignment, JobSubmission submission, RunningAttempt attempt) {
+    private Report runInProcess(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         ChildProcess process;
         try {
-            process = process(attempt, submission, bundle(attempt.id().job()));
+            process = process(attempt, submission, bundle(attempt.id().job()), log);
         } catch (IOException e) {
             return new Report.Failed(
                     attempt.id(),
@@ -114,7 +115,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                     "",
                     "");
         }
-        return process.run(assignment, attempt);
+        return process.run(assignment, attempt, log);
     }
 
     private Optional<Bundle.Text> bundle(String job) {
@@ -133,7 +134,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     }
 
     private synchronized ChildProcess process(
-            RunningAttempt attempt, JobSubmission submission, Optional<Bundle.Text> bundle) throws IOException {
+            RunningAttempt attempt, JobSubmission submission, Optional<Bundle.Text> bundle, LogSink log)
+            throws IOException {
         if (closed) {
             throw new IOException("the worker is stopping");
         }
@@ -168,7 +170,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                             processes.store().chunkSize(),
                             processes.store().timeout().toMillis()),
                     bundle);
-            known = ChildProcess.start(processes, user, begin, outputs, timer);
+            known = ChildProcess.start(processes, user, begin, outputs, timer, log);
             byJob.put(job, known);
         }
         return known;

@@ -4,6 +4,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.PrivateFiles;
 import io.rondo.base.wire.Wire;
+import io.rondo.command.InheritedDescriptor;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
@@ -13,6 +14,7 @@ import io.rondo.worker.child.FromChild;
 import io.rondo.worker.child.MessagePipe;
 import io.rondo.worker.child.TaskProcessMain;
 import io.rondo.worker.child.ToChild;
+import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.EOFException;
 import java.io.IOException;
@@ -58,7 +60,10 @@ final class ChildProcess {
     /** The last one that was sent; null without certificates. */
     private volatile Bundle.Text certificate;
 
-    private record Pending(RunningAttempt attempt, CompletableFuture<Report> end) {}
+    /** The log of the attempt that was begun last. */
+    private volatile LogSink lastLog;
+
+    private record Pending(RunningAttempt attempt, LogSink log, CompletableFuture<Report> end) {}
 
     private ChildProcess(
             String job, long heapBytes, ProcessGroup group, MapOutputRegistry outputs, ScheduledExecutorService timer) {
@@ -69,19 +74,21 @@ final class ChildProcess {
         this.pipe = MessagePipe.ofParent(process.getInputStream(), process.getOutputStream());
         this.outputs = outputs;
         this.timer = timer;
-        this.log = new LogTail(process.getErrorStream());
+        this.log = new LogTail(process.getErrorStream(), this::printedByProcess);
     }
 
+    /** @param first the log of the attempt for which the process is started */
     static ChildProcess start(
             TaskProcesses how,
             Optional<TaskUser> user,
             ToChild.Begin begin,
             MapOutputRegistry outputs,
-            ScheduledExecutorService timer)
+            ScheduledExecutorService timer,
+            LogSink first)
             throws IOException {
         Path directory = Path.of(begin.scratch(), begin.job());
         PrivateFiles.makeDirectories(directory);
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + (how.heapBytes() >> 20) + "m");
         command.addAll(how.flags());
@@ -96,7 +103,10 @@ final class ChildProcess {
         if (logging != null) {
             command.add("-D" + LOGGING + "=" + logging);
         }
-        command.add("-XX:+DisplayVMOutputToStderr"); // standard output carries messages only
+        command.add(InheritedDescriptor.FLAG);
+        command.add(
+                "-XX:+ErrorFileToStderr"); // a file with the report of a crash would be deleted with the job's others
+        command.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
@@ -104,6 +114,7 @@ final class ChildProcess {
         ChildProcess child = new ChildProcess(
                 begin.job(), how.heapBytes(), group, new JobMapOutputs(begin.job(), directory, outputs), timer);
         DaemonThreads threads = new DaemonThreads("task-process");
+        child.lastLog = first;
         threads.newThread(child.log).start();
         threads.newThread(child::listen).start();
         child.certificate = begin.certificate().orElse(null);
@@ -115,10 +126,17 @@ final class ChildProcess {
         return stopping || exit != null || !process.isAlive();
     }
 
-    Report run(Assignment assignment, RunningAttempt attempt) {
+    /** Nothing tells whose the output of native code, of a child process or of the JVM is, so all attempts get it. */
+    private void printedByProcess(byte[] bytes, int offset, int length) {
+        List<LogSink> logs = pending.values().stream().map(Pending::log).toList();
+        (logs.isEmpty() ? List.of(lastLog) : logs).forEach(one -> one.add(bytes, offset, length));
+    }
+
+    Report run(Assignment assignment, RunningAttempt attempt, LogSink printed) {
+        lastLog = printed;
         AttemptId id = attempt.id();
         CompletableFuture<Report> end = new CompletableFuture<>();
-        pending.put(id, new Pending(attempt, end));
+        pending.put(id, new Pending(attempt, printed, end));
         try {
             attempt.begin(() -> cancel(id));
             pipe.write(new ToChild.Run(assignment));
@@ -213,6 +231,12 @@ final class ChildProcess {
             }
             if (known != null) {
                 known.end().complete(ended.report());
+            }
+        } else if (message instanceof FromChild.Printed printed) {
+            log.add(printed.bytes());
+            Pending known = pending.get(printed.attempt());
+            if (known != null) {
+                known.log().add(printed.bytes(), 0, printed.bytes().length);
             }
         } else if (message instanceof FromChild.Retain hold) {
             if (pending.containsKey(hold.map())) {

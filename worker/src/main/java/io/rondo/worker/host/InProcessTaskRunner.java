@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.log.ProcessLog;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
@@ -9,6 +10,8 @@ import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.log.AttemptOutput;
+import io.rondo.worker.log.LogSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -27,16 +30,26 @@ public final class InProcessTaskRunner implements TaskRunner {
     private final JobLoaders loaders = new JobLoaders();
     private final LoadOnceCache<JobCode> jobs = new LoadOnceCache<>();
 
-    public InProcessTaskRunner(AttemptEnvironment environment) {
+    private final boolean keepsLogs;
+
+    /** @param keepsLogs if false, tasks print to the streams of this process as they are */
+    public InProcessTaskRunner(AttemptEnvironment environment, boolean keepsLogs) {
+        this.keepsLogs = keepsLogs;
         this.store = environment.store();
         this.scratch = environment.scratch();
         this.attempts = new Attempts(environment);
     }
 
     @Override
-    public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt) {
-        return attempts.run(
-                assignment, () -> code(attempt.id().job(), submission), attempt, submission.taskTimeout(), () -> "");
+    public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
+        Attempts.CodeSource code = () -> code(attempt.id().job(), submission);
+        if (!keepsLogs) {
+            return attempts.run(assignment, code, attempt, submission.taskTimeout(), () -> "");
+        }
+        // Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
+        AttemptOutput.intercept(!ProcessLog.isOfDaemon());
+        AttemptOutput output = new AttemptOutput(attempt.id().job(), submission.user(), log);
+        return output.during(() -> attempts.run(assignment, code, attempt, submission.taskTimeout(), output::tail));
     }
 
     private JobCode code(String job, JobSubmission submission) throws IOException {

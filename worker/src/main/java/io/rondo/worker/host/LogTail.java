@@ -1,6 +1,7 @@
 package io.rondo.worker.host;
 
-import io.rondo.worker.child.LastLines;
+import io.rondo.worker.log.LastLines;
+import io.rondo.worker.log.LogSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -14,11 +15,23 @@ final class LogTail implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);
 
     private final InputStream in;
-    private final LastLines lines = new LastLines(line -> LOG.debug("{}", line));
+    private final LastLines lines = new LastLines();
+    private final LogSink copy;
     private final CountDownLatch ended = new CountDownLatch(1);
 
     LogTail(InputStream in) {
+        this(in, (bytes, offset, length) -> {});
+    }
+
+    /** @param copy gets all that is read */
+    LogTail(InputStream in, LogSink copy) {
         this.in = in;
+        this.copy = copy;
+    }
+
+    /** Adds to the last lines what the process has printed in another way. */
+    void add(byte[] printed) {
+        lines.add(printed, 0, printed.length);
     }
 
     @Override
@@ -35,6 +48,7 @@ final class LogTail implements Runnable {
         try (in) {
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 lines.add(buffer, 0, n);
+                copy.add(buffer, 0, n);
             }
         } catch (IOException e) {
             LOG.debug("the output of a process could not be read to its end: {}", e.toString());

@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
+import io.rondo.base.rpc.LeaderLog;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 
 /** Calls the namespace leader. Finds it, and retries for the given timeout while there is none. */
 public final class NamespaceClient {
+    private static final LeaderLog LOG = new LeaderLog("The store's namespace leader");
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_SENT = 256;
     private static final long MIN_PAUSE = 20_000_000;
@@ -88,9 +90,11 @@ public final class NamespaceClient {
                     NamespaceReply reply = network.client(candidate)
                             .await(NamespaceProtocol.CALL, new NamespaceRequest.AsUser(user, request), answerTimeout);
                     leader.answered(candidate);
+                    LOG.answered(candidate);
                     return tokens.take(reply);
                 } catch (RondoException e) {
                     failure = e;
+                    LOG.failed(candidate, e);
                     boolean temporary = failure.kind() == ErrorKind.RETRYABLE || failure.is(ErrorCode.NO_SUCH_METHOD);
                     if (!temporary) {
                         throw failure;

@@ -7,6 +7,7 @@ import io.rondo.base.leader.PagedSnapshot;
 import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
@@ -45,6 +46,7 @@ public final class NamespaceServer implements AutoCloseable {
             work -> new DaemonThreads("namespace-journals").newThread(work).start();
 
     private final NamespaceExecutor work = new NamespaceExecutor();
+    private final RingLog ringLog = new RingLog();
     private final Coordination coordination;
     private final NamespaceSettings settings;
     private final SnapshotReferences references;
@@ -136,6 +138,9 @@ public final class NamespaceServer implements AutoCloseable {
                         Wire.of(NamespaceRecord.class),
                         Clock.SYSTEM,
                         (term, effect) -> run(effect, chunks)));
+        if (ProcessLog.isOfDaemon()) {
+            ringLog.watch(host);
+        }
     }
 
     /** Runs on a thread of its own. After a failure, the next request for the directory starts it again. */
@@ -163,6 +168,7 @@ public final class NamespaceServer implements AutoCloseable {
     @Override
     public void close() {
         work.close();
+        ringLog.close();
         if (host != null) {
             host.close();
         }

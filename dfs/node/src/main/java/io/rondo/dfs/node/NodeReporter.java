@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.HostLoad;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.log.StateLog;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.node.chunks.ChunkStore;
@@ -41,6 +42,7 @@ final class NodeReporter implements AutoCloseable {
 
     private static final Duration SWEEP_PERIOD = Duration.ofDays(1);
 
+    private final StateLog disks = new StateLog(LOG);
     private final Member member;
     private final ChunkStore store;
     private final NamespaceClient namespace;
@@ -142,6 +144,7 @@ final class NodeReporter implements AutoCloseable {
     }
 
     private void report() {
+        disks.update(store.volumeStates());
         if (store.isGone()) {
             LOG.error("The node stops, as all its volumes have failed: {}", store.failures());
             allFailed.run();
@@ -149,6 +152,9 @@ final class NodeReporter implements AutoCloseable {
         }
         try {
             NamespaceReply.Orders answer = (NamespaceReply.Orders) namespace.call(describe());
+            if (!lastRefusal.isEmpty()) {
+                LOG.warn("The namespace leader accepts this node again");
+            }
             lastRefusal = "";
             if (execution.isDone()) {
                 execution = CompletableFuture.runAsync(() -> execute(answer), deletions);
@@ -158,10 +164,10 @@ final class NodeReporter implements AutoCloseable {
             }
         } catch (RondoException e) {
             // Logged once, as the node stays refused until an administrator acts.
-            if ((e.is(ErrorCode.WRONG_CLUSTER) || e.is(ErrorCode.JOURNAL_LOST))
+            if ((e.kind() == ErrorKind.USER || e.is(ErrorCode.WRONG_CLUSTER) || e.is(ErrorCode.JOURNAL_LOST))
                     && !e.getMessage().equals(lastRefusal)) {
                 lastRefusal = e.getMessage();
-                LOG.error(e.getMessage());
+                LOG.error("The namespace leader refuses this node: {}", e.getMessage());
             }
             LOG.debug("a report failed: {}", e.toString());
         } catch (RuntimeException e) {

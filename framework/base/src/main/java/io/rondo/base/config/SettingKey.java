@@ -165,6 +165,16 @@ public enum SettingKey {
             "0",
             SettingRule.SIZE,
             "Heap of a job's task process on a cluster; 0 means the worker's memory."),
+    LOG_LEVEL(
+            "rondo.log-level",
+            "info",
+            SettingRule.LOG_LEVELS,
+            "What a daemon logs: a level for Rondo, and others by package, such as warn,org.apache.zookeeper=info."),
+    LOG_DIRECTORY(
+            "rondo.log-directory",
+            "",
+            SettingRule.TEXT,
+            "Where a daemon keeps its log, in ten files of 16 MiB; empty for standard error."),
     KEEP_JOBS(
             "rondo.keep-jobs",
             "1000",

@@ -1,6 +1,7 @@
 package io.rondo.base.config;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -35,6 +36,11 @@ record SettingRule(Type type, String expected, Predicate<String> fits) {
                         || value.matches("[1-9]\\d{3,8}-[1-9]\\d{3,8}")
                                 && Integer.parseInt(ends[0]) < Integer.parseInt(ends[1]);
             });
+
+    static final SettingRule LOG_LEVELS = new SettingRule(
+            "trace, debug, info, warn, error or off, or a list such as info,io.rondo.dfs=debug",
+            value -> Arrays.stream(value.split(",", -1))
+                    .allMatch(part -> part.strip().matches("(?i)([\\w.$]+=)?(trace|debug|info|warn|error|off)")));
 
     /** Sizes and durations have several spellings. */
     enum Type {

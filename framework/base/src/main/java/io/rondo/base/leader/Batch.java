@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /** Results of commands that are appended together, with the effects and replies that are released when they are durable. */
 final class Batch<R, E> {
     final List<byte[]> encoded = new ArrayList<>();
+    final List<R> records = new ArrayList<>();
     final List<E> effects = new ArrayList<>();
     final List<Reply> replies = new ArrayList<>();
     Optional<Guard> guard = Optional.empty();
@@ -21,6 +22,7 @@ final class Batch<R, E> {
     /** @param external the effects that the core does not handle itself */
     void add(CommandResult<R, E> decision, List<E> external, byte[] bytesOfRecords, CompletableFuture<Object> future) {
         guard = decision.guard();
+        records.addAll(decision.records());
         effects.addAll(external);
         replies.add(new Reply(future, decision.reply(), decision.replyIfRefused()));
         if (bytesOfRecords.length > 0) {

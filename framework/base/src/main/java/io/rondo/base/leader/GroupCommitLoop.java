@@ -40,6 +40,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private final BatchFormat<R> format;
     private final Clock clock;
     private final Consumer<E> effects;
+    private final Consumer<R> journaled;
     private final Consumer<RondoException> onEnd;
     private final Mailbox<C> mailbox = new Mailbox<>();
     private final Compaction compaction;
@@ -64,6 +65,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         this.format = new BatchFormat<>(spec.records(), journal.level());
         this.clock = spec.clock();
         this.effects = spec.effects();
+        this.journaled = spec.journaled();
         this.onEnd = spec.onEnd();
         this.compaction = new Compaction(name, journal, clock, limits, background, mailbox::post);
         this.stallDetector = new StallDetector(name, clock, limits.stall());
@@ -364,6 +366,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         if (guarded) {
             core.commit();
         }
+        batch.records.forEach(journaled);
         if (batch.snapshot != null) {
             compaction.start(batch.snapshot);
         }

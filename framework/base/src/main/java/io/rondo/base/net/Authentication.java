@@ -57,6 +57,16 @@ public final class Authentication {
      */
     public Caller caller(
             InetSocketAddress remote, SSLSession session, String purpose, String pass, ConnectionLimits limits) {
+        try {
+            return identify(remote, session, purpose, pass, limits);
+        } catch (RondoException e) {
+            RefusalLog.refused(remote, e.getMessage());
+            throw e;
+        }
+    }
+
+    private Caller identify(
+            InetSocketAddress remote, SSLSession session, String purpose, String pass, ConnectionLimits limits) {
         if (certificates.isEmpty()) {
             Authenticator.Proof proof = passes.check(purpose, pass);
             Caller caller = new Caller(PeerRole.valueOf(proof.role().toUpperCase(Locale.ROOT)), proof.job());
@@ -64,16 +74,11 @@ public final class Authentication {
             return caller;
         }
         List<X509Certificate> chain = Tls.peerChain(session);
-        try {
-            Principal principal = certificates.get().current().trust().identify(chain);
-            limits.authenticated(
-                    remote,
-                    principal.account(),
-                    () -> certificates.get().current().trust().identify(chain));
-            return Caller.of(principal, remote).showing(chain.get(0));
-        } catch (RondoException e) {
-            RefusalLog.refused(remote + ": " + e.getMessage());
-            throw e;
-        }
+        Principal principal = certificates.get().current().trust().identify(chain);
+        limits.authenticated(
+                remote,
+                principal.account(),
+                () -> certificates.get().current().trust().identify(chain));
+        return Caller.of(principal, remote).showing(chain.get(0));
     }
 }

@@ -41,6 +41,7 @@ public final class ConnectionLimits implements AutoCloseable {
     private static final long CHECK_SECONDS = 2;
 
     private final Clock clock;
+    private final boolean needsCertificate;
     private final Pool unauthenticated = new Pool(MAX_UNAUTHENTICATED);
     private final Pool authenticated;
     private final ScheduledExecutorService timer =
@@ -50,6 +51,12 @@ public final class ConnectionLimits implements AutoCloseable {
     private record Connection(SocketAddress remote, String holder, AutoCloseable socket, Runnable check) {}
 
     public ConnectionLimits(int maxAuthenticated, Clock clock) {
+        this(maxAuthenticated, clock, false);
+    }
+
+    /** @param needsCertificate whether a connection that ends unauthenticated is logged as refused */
+    public ConnectionLimits(int maxAuthenticated, Clock clock, boolean needsCertificate) {
+        this.needsCertificate = needsCertificate;
         this.clock = clock;
         this.authenticated = new Pool(maxAuthenticated);
         timer.scheduleWithFixedDelay(
@@ -103,6 +110,9 @@ public final class ConnectionLimits implements AutoCloseable {
             Connection known = pool.byRemote.get(remote);
             if (known != null && known.socket().equals(socket)) {
                 pool.remove(remote);
+                if (needsCertificate && pool.equals(unauthenticated)) {
+                    RefusalLog.refused(remote, "Its connection ended before it had shown a valid certificate.");
+                }
             }
         }
     }
@@ -140,7 +150,7 @@ public final class ConnectionLimits implements AutoCloseable {
     }
 
     private static void end(Connection connection, String why) {
-        RefusalLog.refused(connection.remote() + ": " + why);
+        RefusalLog.refused(connection.remote(), why);
         closeSocket(connection);
     }
 

@@ -49,7 +49,7 @@ final class HandshakeCheck extends X509ExtendedTrustManager {
             try {
                 trust.check(List.of(chain));
             } catch (RondoException reason) {
-                RefusalLog.refused(reason.getMessage());
+                RefusalLog.refused(null, reason.getMessage());
             }
             // The library chooses its alert by the exception. With BoringSSL, another authority would be an "internal
             // error".

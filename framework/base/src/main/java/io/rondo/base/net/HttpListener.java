@@ -198,6 +198,13 @@ public final class HttpListener implements AutoCloseable {
     private static void send(Supplier<HttpReply> source, boolean body, Channel channel) {
         try (Body out = new Body(channel)) {
             HttpReply reply = source.get();
+            if (reply.status() == 401 || reply.status() == 403) {
+                RefusalLog.refused(
+                        channel.remoteAddress(),
+                        reply.status() == 401
+                                ? "It has asked for a page without a valid token."
+                                : "It has asked for a page that it may not see.");
+            }
             HttpResponse head =
                     new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()));
             reply.headers().forEach(head.headers()::set);

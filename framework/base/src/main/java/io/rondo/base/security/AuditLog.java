@@ -3,6 +3,7 @@ package io.rondo.base.security;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.RotatedFiles;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcFailures;
@@ -15,15 +16,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.logging.FileHandler;
-import java.util.logging.Formatter;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.StreamHandler;
 
 /**
  * Records who did what to which path or job, refused or not, as one line of JSON each. The newest file of a role is
@@ -32,37 +29,25 @@ import java.util.logging.StreamHandler;
  */
 public final class AuditLog implements AutoCloseable {
     /** Records nothing. */
-    public static final AuditLog NONE = new AuditLog(new StreamHandler());
+    public static final AuditLog NONE = new AuditLog(Optional.empty());
 
     static final long FILE_BYTES = 64 << 20;
-    static final int FILES = 10;
+
     private static final int MAX_TARGETS = 20;
     private static final int MAX_TARGET_CHARS = 1_000;
 
-    private final StreamHandler files;
+    private final Optional<RotatedFiles> files;
     /** The second in which each name was last recorded as not authenticated. */
     private final Map<String, Long> lastRefused = new ConcurrentHashMap<>();
 
-    private AuditLog(StreamHandler files) {
+    private AuditLog(Optional<RotatedFiles> files) {
         this.files = files;
     }
 
     static AuditLog open(Path directory, PeerRole role, long fileBytes) {
         try {
             PrivateFiles.makeDirectories(directory);
-            FileHandler files = new FileHandler(
-                    directory.toString().replace("%", "%%") + "/" + role.label() + "-%u.%g.jsonl",
-                    fileBytes,
-                    FILES,
-                    true);
-            files.setEncoding("UTF-8");
-            files.setFormatter(new Formatter() {
-                @Override
-                public String format(LogRecord line) {
-                    return line.getMessage() + "\n";
-                }
-            });
-            return new AuditLog(files);
+            return new AuditLog(Optional.of(new RotatedFiles(directory, role.label(), "jsonl", fileBytes)));
         } catch (IOException e) {
             throw new RondoException(
                     ErrorKind.USER,
@@ -114,11 +99,11 @@ public final class AuditLog implements AutoCloseable {
                                 Excerpt.shortened(String.valueOf(target).replaceAll("//+", "/"), MAX_TARGET_CHARS))
                         .toList());
         fields.put("result", result);
-        files.publish(new LogRecord(Level.INFO, Json.of(fields)));
+        files.ifPresent(open -> open.write(Json.of(fields)));
     }
 
     @Override
     public void close() {
-        files.close();
+        files.ifPresent(RotatedFiles::close);
     }
 }

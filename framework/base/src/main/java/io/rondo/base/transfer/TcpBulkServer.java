@@ -75,7 +75,8 @@ final class TcpBulkServer implements BulkServer {
         this.address = new Address(host, ((InetSocketAddress) listener.getLocalAddress()).getPort());
         this.authentication = authentication;
         this.tls = authentication.certificates().map(certificates -> Tls.server(certificates, Tls.Use.BULK));
-        this.limits = new ConnectionLimits(maxConnections, Clock.SYSTEM);
+        this.limits = new ConnectionLimits(
+                maxConnections, Clock.SYSTEM, authentication.certificates().isPresent());
         this.handler = handler;
         threads.newThread(this::accept).start();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.RotatedFiles;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.Principal;
@@ -52,7 +53,7 @@ class AccessControlTest {
                 log.record(eve, "Open", List.of("/a\n\"" + i), RondoException.user(ErrorCode.ACCESS_DENIED, "no"));
             }
         }
-        assertEquals(AuditLog.FILES, directory.toFile().list().length);
+        assertEquals(RotatedFiles.FILES, directory.toFile().list().length);
         assertEquals(
                 "{'user':'eve','role':'client','address':'127.0.0.1','action':'Open','targets':['/a\\u000a\\'49'],'result':'access-denied'}\n",
                 Files.readString(directory.resolve("storage-0.1.jsonl"))

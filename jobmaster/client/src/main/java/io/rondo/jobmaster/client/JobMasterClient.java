@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
+import io.rondo.base.rpc.LeaderLog;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.wire.Wire;
@@ -26,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
  * leads yet, an election is under way, and the timeout is {@value #ELECTION_FACTOR} times as long.
  */
 public final class JobMasterClient {
+    private static final LeaderLog LOG = new LeaderLog("The leading jobmaster");
     private static final Duration CALL = Duration.ofSeconds(15);
     private static final Duration PROBE = Duration.ofSeconds(3);
     private static final long PAUSE = 50_000_000;
@@ -74,6 +76,7 @@ public final class JobMasterClient {
             try {
                 A reply = network.client(asked).call(method, request, CALL).get();
                 leader.answered(asked);
+                LOG.answered(asked);
                 return reply;
             } catch (ExecutionException e) {
                 failure = known(e.getCause());
@@ -81,6 +84,7 @@ public final class JobMasterClient {
                 Thread.currentThread().interrupt();
                 throw interrupted(e);
             }
+            LOG.failed(asked, failure);
             if (failure.kind() != ErrorKind.RETRYABLE) {
                 throw failure;
             }

@@ -7,6 +7,7 @@ import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.RpcFailures;
@@ -138,7 +139,8 @@ public final class JobMaster implements AutoCloseable {
                                 settings.keepJobs()),
                         Wire.of(JobRecord.class),
                         Clock.SYSTEM,
-                        this::run)));
+                        this::run,
+                        JobLog::journaled)));
         parts.add(new Housekeeping(
                 history,
                 search,
@@ -151,6 +153,18 @@ public final class JobMaster implements AutoCloseable {
                 () -> host.term().isPresent()));
         timer.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        if (ProcessLog.isOfDaemon()) {
+            logMembers(coordination.membership());
+        }
+    }
+
+    private void logMembers(Membership membership) {
+        MemberLog log = new MemberLog();
+        parts.add(membership.watch(log::members));
+        Runnable look = () -> host.term()
+                .ifPresent(term -> ask(new JobCommand.ListWorkers(), ClientProtocol.WorkerList.class, () -> false)
+                        .thenAcceptAsync(list -> log.workers(term.epoch(), list.workers()), timer));
+        timer.scheduleWithFixedDelay(RepeatedTask.loggingFailures(look), 1, 1, TimeUnit.SECONDS);
     }
 
     public static JobMaster start(

@@ -4,6 +4,7 @@ import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.StateLog;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.base.transfer.BulkSource;
 import io.rondo.dfs.chunk.SnapshotWriterId;
@@ -239,6 +240,13 @@ public final class ChunkStore {
                             (one, other) -> new SlotDigest(one.count() + other.count(), one.hash() ^ other.hash())));
         }
         return all;
+    }
+
+    /** Whether each volume takes chunks, for the log. */
+    public Map<String, StateLog.State> volumeStates() {
+        Map<String, StateLog.State> states = new TreeMap<>();
+        volumes.forEach(volume -> states.put("The disk of " + volume.root(), volume.state(reserveBytes)));
+        return states;
     }
 
     /** The free space of all volumes that accept chunks, in bytes. */

@@ -4,6 +4,7 @@ import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.StateLog;
 import io.rondo.base.transfer.BulkSource;
 import io.rondo.dfs.chunk.ChunkFile;
 import io.rondo.dfs.model.ChunkId;
@@ -124,6 +125,16 @@ final class Volume {
             failure = reason;
             LOG.error("The storage directory {} accepts no more chunks: {}", root, reason);
         }
+    }
+
+    StateLog.State state(long reserveBytes) {
+        boolean full = freeBytes() <= reserveBytes;
+        if (failure != null) {
+            return StateLog.State.trouble("has failed");
+        }
+        return full
+                ? StateLog.State.trouble("is full but for rondo.disk-reserve, and takes no chunks")
+                : StateLog.State.fine("has room");
     }
 
     /** The free space in bytes; 0 for a failed volume. */

@@ -21,6 +21,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.net.Authentication;
 import io.rondo.base.net.ConnectionLimits;
 import io.rondo.base.net.LimitedAccepts;
+import io.rondo.base.net.RefusalLog;
 import io.rondo.base.net.Tls;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
@@ -46,6 +47,7 @@ final class GrpcServer implements RpcServer {
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int MAX_CALLS_PER_CONNECTION = 1_000;
     private static final Context.Key<Caller> CALLER = Context.key("caller");
+    private static final Context.Key<InetSocketAddress> REMOTE = Context.key("remote");
     private static final Context.Key<FeatureLevels> LEVELS = Context.key("levels");
 
     private final Authentication authentication;
@@ -69,7 +71,8 @@ final class GrpcServer implements RpcServer {
         this.authentication = authentication;
         this.supported = supported;
         this.services = services;
-        this.limits = new ConnectionLimits(MAX_CONNECTIONS, Clock.SYSTEM);
+        this.limits = new ConnectionLimits(
+                MAX_CONNECTIONS, Clock.SYSTEM, authentication.certificates().isPresent());
         this.requests = new RequestLimits(limits::disconnect, Clock.SYSTEM);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(bind.host(), bind.port()))
                 .bossEventLoopGroup(loops)
@@ -146,12 +149,14 @@ final class GrpcServer implements RpcServer {
                                 .whenComplete((reply, failure) -> {
                                     refund.run();
                                     if (failure != null) {
+                                        RefusalLog.failed(REMOTE.get(context), failure);
                                         observer.onError(Marshalling.toStatus(failure));
                                     } else {
                                         answer(observer, method.reply(), reply, levels);
                                     }
                                 });
                     } catch (RuntimeException e) {
+                        RefusalLog.failed(REMOTE.get(), e);
                         observer.onError(Marshalling.toStatus(e));
                     }
                 }));
@@ -204,8 +209,15 @@ final class GrpcServer implements RpcServer {
                     RequestLimits.current().charge(caller.name(), remote);
                 }
                 return Contexts.interceptCall(
-                        Context.current().withValue(CALLER, caller).withValue(LEVELS, levels), call, headers, next);
+                        Context.current()
+                                .withValue(CALLER, caller)
+                                .withValue(LEVELS, levels)
+                                .withValue(REMOTE, remote),
+                        call,
+                        headers,
+                        next);
             } catch (RondoException | IllegalArgumentException e) {
+                RefusalLog.failed(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), e);
                 var status = Marshalling.toStatus(e);
                 call.close(status.getStatus(), status.getTrailers());
                 return new ServerCall.Listener<>() {};

@@ -28,6 +28,16 @@ public final class JobClassLoader extends URLClassLoader {
             "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";
 
+    /** Log4j says next to nothing without a configuration. These are for jobs that bring the class and none. */
+    private static final Map<String, String> LOG4J_DEFAULTS = Map.of(
+            "log4j.properties",
+            "org/apache/log4j/PropertyConfigurator.class",
+            "log4j2.xml",
+            "org/apache/logging/log4j/core/Logger.class");
+
+    /** Whether the job has SLF4J without a provider, which would discard all. It gets the engine's then. */
+    private final boolean unboundSlf4j;
+
     static {
         registerAsParallelCapable();
     }
@@ -35,6 +45,12 @@ public final class JobClassLoader extends URLClassLoader {
     /** The loader has no name, since that would appear in each line of the stack traces that users read. */
     public JobClassLoader(List<URL> jars, ClassLoader engine) {
         super(jars.toArray(URL[]::new), engine);
+        unboundSlf4j = findResource("org/slf4j/LoggerFactory.class") != null
+                && findResource(
+                                findResource("org/slf4j/spi/SLF4JServiceProvider.class") == null
+                                        ? "org/slf4j/impl/StaticLoggerBinder.class"
+                                        : SERVICES + "org.slf4j.spi.SLF4JServiceProvider")
+                        == null;
         if (findResource(SERVICES + "java.sql.Driver") != null) {
             registerDrivers();
         }
@@ -51,7 +67,9 @@ public final class JobClassLoader extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (name.startsWith("java.") || SHARED.stream().anyMatch(name::startsWith)) {
+        if (name.startsWith("java.")
+                || (unboundSlf4j && name.startsWith("org.slf4j."))
+                || SHARED.stream().anyMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -81,6 +99,9 @@ public final class JobClassLoader extends URLClassLoader {
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
+        if (own == null && LOG4J_DEFAULTS.containsKey(name) && findResource(LOG4J_DEFAULTS.get(name)) != null) {
+            return JobClassLoader.class.getResource(name);
+        }
         return own == null ? super.getResource(name) : own;
     }
 

@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -43,6 +44,9 @@ public final class TaskLogs implements AutoCloseable {
     private static final int MAX_WAITING_BYTES = 32 << 20;
     private static final int READERS = 4;
     private static final long IDLE_SECONDS = 5;
+
+    /** Less than a worker's timeout, after which it would take the master for gone. */
+    private static final long REPLY_SECONDS = 12;
 
     /** Attempts that the end of their job has cancelled send their last lines after it. */
     private static final long LATE_MILLIS = 3_000;
@@ -73,7 +77,13 @@ public final class TaskLogs implements AutoCloseable {
         queues.computeIfAbsent(job.job(), id -> startWriter(JobLogFiles.of(store, job)))
                 .add(waiting);
         waiting.stored().whenComplete((done, failure) -> room.release(bytes));
-        return waiting.stored();
+        return waiting.stored()
+                .copy()
+                .orTimeout(REPLY_SECONDS, TimeUnit.SECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException
+                                ? RondoException.retryable(ErrorCode.STORE_UNREACHABLE, "The store does not answer.")
+                                : failure));
     }
 
     private static int checkedSize(LogPiece piece) {

@@ -1,9 +1,8 @@
-package io.rondo.worker.child;
+package io.rondo.worker.log;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
 
 /** Keeps the last lines of a text that is printed. Cuts long ones, since a program may never end a line. Thread-safe. */
 public final class LastLines {
@@ -11,14 +10,13 @@ public final class LastLines {
     /** In bytes. */
     private static final int MAX_LINE = 400;
 
-    private final Consumer<String> each;
+    /** In the report of a crashed JVM, a thousand lines of details follow this one, and the cause stands before it. */
+    private static final String CRASH_DETAILS = "---------------  S U M M A R Y";
+
     private final ArrayDeque<String> lines = new ArrayDeque<>();
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    /** @param each receives every line when it ends */
-    public LastLines(Consumer<String> each) {
-        this.each = each;
-    }
+    private boolean crashed;
 
     public synchronized void add(byte[] text, int offset, int length) {
         for (int i = offset; i < offset + length; i++) {
@@ -33,7 +31,10 @@ public final class LastLines {
     private void endLine() {
         String ended = line.toString(StandardCharsets.UTF_8);
         line.reset();
-        each.accept(ended);
+        crashed |= ended.startsWith(CRASH_DETAILS);
+        if (crashed) {
+            return;
+        }
         lines.addLast(ended);
         if (lines.size() > MAX_LINES) {
             lines.removeFirst();

@@ -1,0 +1,2 @@
+/** Catches what attempts print, bounds it, and sends it to the master. */
+package io.rondo.worker.log;
