@@ -151,6 +151,8 @@ public record Diagnosis(String summary, List<Finding> findings) {
             text.append(" The job had up to " + count(Math.round(job.timeline().peak()), "slot")
                     + ", and could have used more for " + percent(queued) + " of its time.");
         }
-        return text.toString();
+        int wasted = job.stages().stream().mapToInt(StageProfile::wasted).sum();
+if (wasted > 0) { text.append(" " + count(wasted, "attempt") + " failed or got lost."); }
+return text.toString();
     }
 }

@@ -78,7 +78,7 @@ public final class JobProfiler {
                 .orElse(status.submitted());
         boolean skipped = position < status.stages().size()
                 && status.stages().get(position).skipped();
-        return new StageProfiler(spec.number(), skipped ? 0 : spec.tasks(), ready);
+        return new StageProfiler(spec.number(), skipped ? 0 : spec.tasks(), ready, end);
     }
 
     private void nextStage() {

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.profile;
 
+import java.util.BitSet;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.StageProfile;
@@ -18,15 +19,23 @@ final class StageProfiler {
     /** A job's own code can report counters of any name. */
     private static final int MAX_COUNTERS = 40;
 
+private static final int MAX_TICKS = 10_000;
+
     private final int number;
     private final int tasks;
     private final long ready;
+private final long end;
+private final long tickMillis;
+
+/** The ticks from {@code ready} on in which an attempt worked. A stage pauses before it repeats lost tasks. */
+private final BitSet active = new BitSet();
+
     private final SpreadBuilder millis;
     private final SpreadBuilder bytes;
     private final SpreadBuilder records;
     private final WorkerPaces paces = new WorkerPaces();
     private final Map<String, Long> counters = new HashMap<>();
-    private long started = NEVER;
+    
     private long ended;
     private long lastResult;
     private int tried;
@@ -35,8 +44,13 @@ final class StageProfiler {
     private long wastedMillis;
     private LongestTask longest;
 
-    /** @param ready when the stage's inputs were complete */
-    StageProfiler(int number, int tasks, long ready) {
+    /**
+ * @param ready when the stage's inputs were complete
+ * @param end of the job, or now
+ */
+StageProfiler(int number, int tasks, long ready, long end) {
+this.end = end;
+this.tickMillis = Math.max(0, end - ready) / MAX_TICKS + 1;
         this.number = number;
         this.tasks = tasks;
         this.ready = ready;
@@ -67,7 +81,7 @@ final class StageProfiler {
         AttemptRun result = null;
         for (AttemptRun attempt : task) {
             if (attempt.ended() >= ready) {
-                started = Math.min(started, Math.max(ready, attempt.started()));
+                active.set(tick(attempt.ended() - working(attempt)), tick(attempt.ended()));
                 ended = Math.max(ended, attempt.ended());
             }
             if (attempt.outcome().finished()) {
@@ -109,7 +123,9 @@ final class StageProfiler {
         }
     }
 
-    private void waste(AttemptRun attempt) {
+    private int tick(long time) { return (int) (Math.max(0, Math.min(time, end) - ready) / tickMillis); }
+
+private void waste(AttemptRun attempt) {
         wasted++;
         wastedMillis += working(attempt);
     }
@@ -133,7 +149,7 @@ final class StageProfiler {
     StageProfile profile() {
         return new StageProfile(
                 number,
-                Math.min(started, ended),
+                active.cardinality() * tickMillis,
                 ended,
                 finished,
                 millis.build(),

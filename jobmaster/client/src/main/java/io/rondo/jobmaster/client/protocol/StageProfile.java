@@ -8,8 +8,8 @@ import java.util.Optional;
  * What the tasks of a stage did. A task's time counts from when its inputs were complete, so that a reduce which has
  * started early is not taken for a slow one.
  *
- * @param started when the first attempt began to work, in ms since 1970; 0 before
- * @param ended when the last attempt ended, or now
+ * @param span the milliseconds in which it had an attempt at work
+ * @param ended when the last attempt ended, or now, in ms since 1970; 0 before the first
  * @param finished the number of finished tasks, which the spreads and the counters are about
  * @param bytes of the tasks' input
  * @param records of the tasks' input
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record StageProfile(
         int number,
-        long started,
+        long span,
         long ended,
         int finished,
         Spread millis,
@@ -63,10 +63,7 @@ public record StageProfile(
         return StageKind.nameOf(number);
     }
 
-    /** The milliseconds from its start to its end. */
-    public long span() {
-        return Math.max(0, ended - started);
-    }
+    
 
     public long counter(String name) {
         return counters.getOrDefault(name, 0L);
