@@ -33,11 +33,11 @@
     <module>coordination</module>
     <module>dfs/client</module>
     <module>dfs/node</module>
-    <module>web</module>
     <module>dfs/hadoop</module>
     <module>dfs/client-jar</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
+    <module>web</module>
     <module>client</module>
     <module>worker</module>
     <module>minicluster</module>

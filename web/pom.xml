@@ -13,7 +13,7 @@
 
   <artifactId>rondo-web</artifactId>
   <name>rondo-web</name>
-  <description>The store over HTTP: pages for browsers, and WebHDFS.</description>
+  <description>Pages about jobs, workers and the store, and WebHDFS.</description>
 
   <dependencies>
     <dependency>
@@ -27,6 +27,14 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-jobmaster-client</artifactId>
     </dependency>
     <dependency>
       <groupId>commons-cli</groupId>

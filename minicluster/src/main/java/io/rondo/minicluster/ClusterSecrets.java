@@ -94,6 +94,19 @@ final class ClusterSecrets {
         return certificates ? Authority.bundle(authority(), daemon) : directory.resolve(role(daemon));
     }
 
+    /** Issues the bundle of a web server on this host. Without certificates it is a client like any other. */
+    Path ofWeb(String host) {
+        if (!certificates) {
+            return ofClient();
+        }
+        try (Authority authority = Authority.open(authority())) {
+            return authority.renew(
+                    new Holder("web-0", List.of(host), Set.of(PeerRole.WEB), false), Authority.DEFAULT_LIFETIME);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new RondoException(ErrorKind.USER, "bad-secrets", "The pages cannot get a certificate: " + e, e);
+        }
+    }
+
     Path ofClient() {
         return of(certificates ? ADMINISTRATOR : "client");
     }

@@ -26,7 +26,7 @@ public final class Networks implements AutoCloseable {
     }
 
     /** Calls within this process. */
-    static Networks inProcess() {
+    public static Networks inProcess() {
         InProcessNetwork rpc = new InProcessNetwork();
         InProcessBulkNetwork bulk = new InProcessBulkNetwork();
         Networks networks = new Networks(role -> rpc, role -> bulk, new Address(Address.IN_PROCESS, 0));
@@ -43,7 +43,7 @@ public final class Networks implements AutoCloseable {
                 new Address(bindHost, 0));
     }
 
-    RpcNetwork rpc(PeerRole role) {
+    public RpcNetwork rpc(PeerRole role) {
         return closer.add(rpcs.apply(role));
     }
 

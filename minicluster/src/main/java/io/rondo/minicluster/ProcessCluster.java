@@ -170,6 +170,16 @@ public final class ProcessCluster implements AutoCloseable {
         return secrets.authority();
     }
 
+    /** The credentials and settings for a web server beside the first master. */
+    public Map<String, String> webSettings() {
+        Map<String, String> given =
+                new LinkedHashMap<>(secrets.defaults(shape.data().resolve("logs")));
+        given.put(
+                SettingKey.SECRETS.key(),
+                secrets.ofWeb(machines.address("master-0")).toString());
+        return given;
+    }
+
     private Address address(String name) {
         return new Address(machines.address(name), ports.of(name));
     }

@@ -10,6 +10,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.Address;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.web.WebServer;
+import io.rondo.web.pages.ClusterClients;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
@@ -43,7 +45,12 @@ class WebServerTest {
         write("/data/large.bin", CONTENT);
         write("/data/words.txt", "one two three".getBytes(StandardCharsets.UTF_8));
         write("/data/" + NASTY, "nasty".getBytes(StandardCharsets.UTF_8));
-        server = WebServer.start(new Address("127.0.0.1", 0), "store.example", TOKEN, cluster.store(), () -> true);
+        server = WebServer.start(
+                new Address("127.0.0.1", 0),
+                "store.example",
+                TOKEN,
+                new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace()),
+                () -> true);
     }
 
     @AfterAll
@@ -253,6 +260,22 @@ class WebServerTest {
             assertEquals("nosniff", response.headers().get("x-content-type-options"));
             assertTrue(response.headers().get("content-security-policy").contains("default-src 'none'"));
             assertFalse(response.text().contains(TOKEN));
+        }
+    }
+
+    @Test
+    void anIdleClusterHasAllPagesAndRefusesWrongAddresses() throws IOException {
+        Map<Integer, List<String>> expected = Map.of(
+                200,
+                List.of("/", "/jobs?user=nobody&before=j1-9", "/queues", "/workers", "/store", "/files?page=999999999"),
+                400,
+                List.of("/jobs?state=done", "/files?page=-1", "/jobs/j1-1/attempts?task=x"),
+                404,
+                List.of("/jobs/j1-1", "/jobs/%3Cb%3E/attempts", "/jobs/j1-1/attempts/x", "/workers/x"));
+        for (int status : expected.keySet()) {
+            for (String page : expected.get(status)) {
+                assertEquals(status, get(page).status(), page);
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import io.rondo.base.security.AccessControl;
 import io.rondo.base.security.AuditLog;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.time.Clock;
-import io.rondo.dfs.client.FileStore;
+import io.rondo.web.pages.ClusterClients;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -27,19 +27,19 @@ final class CertifiedVisitors implements Visitors {
 
     private final Certificates certificates;
     private final AuditLog audit;
-    private final Function<String, FileStore> storeOf;
+    private final Function<String, ClusterClients> clientsOf;
     private final Clock clock;
-    private final Map<String, FileStore> stores = new ConcurrentHashMap<>();
+    private final Map<String, ClusterClients> clients = new ConcurrentHashMap<>();
     /** The oldest first. */
     private final Map<String, Delegation> delegations = new LinkedHashMap<>();
 
     private record Delegation(String person, List<X509Certificate> chain, long issuedNanos) {}
 
-    /** @param storeOf makes a client of the store that acts for a person */
-    CertifiedVisitors(AccessControl access, Function<String, FileStore> storeOf, Clock clock) {
+    /** @param clientsOf makes the clients that act for a person */
+    CertifiedVisitors(AccessControl access, Function<String, ClusterClients> clientsOf, Clock clock) {
         this.certificates = access.certificates().orElseThrow();
         this.audit = access.audit();
-        this.storeOf = storeOf;
+        this.clientsOf = clientsOf;
         this.clock = clock;
     }
 
@@ -59,7 +59,7 @@ final class CertifiedVisitors implements Visitors {
             return new Visitor(
                     person.name(),
                     () -> certificates.current().trust().check(chain),
-                    stores.computeIfAbsent(person.name(), storeOf));
+                    clients.computeIfAbsent(person.name(), clientsOf));
         } catch (HttpError e) {
             audit.record(
                     Caller.refused(chain, request.remote()),

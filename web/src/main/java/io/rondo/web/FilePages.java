@@ -3,18 +3,15 @@ package io.rondo.web;
 import io.rondo.base.net.HttpReply;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.PathStatus;
-import io.rondo.dfs.model.StorePath;
+import io.rondo.web.pages.DirectoryPage;
+import io.rondo.web.pages.Parameters;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The store for browsers: directories as pages with links, files with their content. */
 final class FilePages {
     static final String ROOT = "/files";
-    private static final String HTML = "text/html; charset=utf-8";
-    private static final int MAX_ENTRIES = 10_000;
+
     private static final int PROBED_BYTES = 1_024;
 
     private final FileStore store;
@@ -28,13 +25,11 @@ final class FilePages {
      * @param ifRange the {@code If-Range} header, or null; if it names another version of the file, the range is
      *     ignored
      */
-    HttpReply answer(String path, String range, String ifRange) throws IOException {
+    HttpReply answer(String path, Parameters parameters, String range, String ifRange) throws IOException {
         PathStatus status = store.status(path).orElseThrow(() -> HttpError.missing("There is no " + path + "."));
-        return status.directory() ? directory(path) : file(path, status, range, ifRange);
-    }
-
-    static HttpReply refused(HttpError refusal) {
-        return page(refusal.status(), "Not served", "<p>" + escaped(refusal.getMessage()) + "</p>\n");
+        return status.directory()
+                ? DirectoryPage.of(path, store.list(path), parameters).reply(200)
+                : file(path, status, range, ifRange);
     }
 
     private HttpReply file(String path, PathStatus file, String range, String ifRange) throws IOException {
@@ -67,74 +62,5 @@ final class FilePages {
             }
             return true;
         }
-    }
-
-    private HttpReply directory(String path) {
-        List<PathStatus> children = store.list(path).stream()
-                .filter(child -> !child.path().equals(StorePath.ENGINE_DIRECTORY))
-                .toList();
-        StringBuilder body = new StringBuilder("<p>" + breadcrumbs(path) + "</p>\n<table>\n");
-        body.append("<tr><th>name</th><th>bytes</th><th>modified</th><th>owner</th><th>mode</th></tr>\n");
-        for (PathStatus child : children.subList(0, Math.min(MAX_ENTRIES, children.size()))) {
-            String name = WebHdfs.name(child);
-            body.append("<tr><td>")
-                    .append(link(child.path(), name + (child.directory() ? "/" : "")))
-                    .append("</td><td>")
-                    .append(child.directory() ? "" : Long.toString(child.length()))
-                    .append("</td><td>")
-                    .append(Instant.ofEpochMilli(child.modified()))
-                    .append("</td><td>")
-                    .append(escaped(child.owner()))
-                    .append("</td><td>")
-                    .append(Integer.toOctalString(child.mode()))
-                    .append("</td></tr>\n");
-        }
-        body.append("</table>\n<p>").append(children.size()).append(" entries");
-        body.append(children.size() > MAX_ENTRIES ? ", of which the first " + MAX_ENTRIES + " are shown" : "");
-        return page(200, path, body.append(".</p>\n").toString());
-    }
-
-    /** Links to all ancestors of a path. */
-    private static String breadcrumbs(String path) {
-        StringBuilder breadcrumbs = new StringBuilder(link("/", "/"));
-        StringBuilder above = new StringBuilder();
-        for (String name : WebPath.names(encoded(path))) {
-            above.append('/').append(name);
-            breadcrumbs.append(' ').append(link(above.toString(), name + "/"));
-        }
-        return breadcrumbs.toString();
-    }
-
-    private static String link(String path, String text) {
-        return "<a href=\"" + escaped(ROOT + encoded(path)) + "\">" + escaped(text) + "</a>";
-    }
-
-    private static String encoded(String path) {
-        StringBuilder encoded = new StringBuilder();
-        for (String name : path.split("/")) {
-            if (!name.isEmpty()) {
-                encoded.append('/').append(WebPath.encode(name));
-            }
-        }
-        return encoded.isEmpty() ? "/" : encoded.toString();
-    }
-
-    private static HttpReply page(int status, String title, String body) {
-        return HttpReply.text(
-                status,
-                HTML,
-                String.format(
-                        Locale.ROOT,
-                        "<!DOCTYPE html>%n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>%s</title></head><body>%n%s</body></html>%n",
-                        escaped(title),
-                        body));
-    }
-
-    static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&#39;");
     }
 }

@@ -27,10 +27,10 @@ final class HttpError extends RuntimeException {
 
     static HttpError of(RondoException e) {
         return switch (ErrorCode.of(e.code())) {
-            case NO_SUCH_PATH, IS_A_DIRECTORY -> missing(e.getMessage());
+            case NO_SUCH_PATH, NO_SUCH_JOB, IS_A_DIRECTORY -> missing(e.getMessage());
             case NOT_A_DIRECTORY -> new HttpError(403, "ParentNotDirectoryException", e.getMessage());
             case ACCESS_DENIED -> new HttpError(403, "AccessControlException", e.getMessage());
-            case BAD_PATH -> badRequest(e.getMessage());
+            case BAD_PATH, BAD_FILTER -> badRequest(e.getMessage());
             default -> new HttpError(e.kind() == ErrorKind.RETRYABLE ? 503 : 500, "IOException", e.getMessage());
         };
     }

@@ -1,14 +1,14 @@
 package io.rondo.web;
 
 import io.rondo.base.net.HttpListener;
-import io.rondo.dfs.client.FileStore;
+import io.rondo.web.pages.ClusterClients;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** Finds out who sends a request, and gives access to the store with that person's rights. Thread-safe. */
+/** Finds out who sends a request, and gives access to the cluster with that person's rights. Thread-safe. */
 interface Visitors {
     /** @param check throws a RondoException when the visitor's credential is no longer valid */
-    record Visitor(String name, Runnable check, FileStore store) {}
+    record Visitor(String name, Runnable check, ClusterClients cluster) {}
 
     /**
      * Does not block. Throws an {@link HttpError} if the request is not to be served.
@@ -27,14 +27,14 @@ interface Visitors {
      *
      * @param required empty to accept all requests
      */
-    static Visitors withToken(String required, FileStore store) {
+    static Visitors withToken(String required, ClusterClients cluster) {
         return (request, token) -> {
             if (!required.isEmpty()
                     && !MessageDigest.isEqual(
                             required.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8))) {
                 throw new HttpError(401, "SecurityException", "Show the token that bin/web has left for you.");
             }
-            return new Visitor(store.user(), () -> {}, store);
+            return new Visitor(cluster.store().user(), () -> {}, cluster);
         };
     }
 }

@@ -7,28 +7,23 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
-import io.rondo.base.rpc.PeerRole;
-import io.rondo.base.security.AccessControl;
-import io.rondo.base.time.Clock;
 import io.rondo.command.DaemonCommand;
-import io.rondo.dfs.client.RemoteStore;
-import io.rondo.dfs.protocol.UserIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code bin/web}: serves the store read-only over HTTP. */
+/** {@code bin/web}: serves the pages and WebHDFS. */
 public final class WebCommand extends DaemonCommand {
     public WebCommand() {
         super(
                 "web",
-                "Serves the store read-only over HTTP until stopped: pages under /files/, and the reading operations of WebHDFS under"
+                "Serves pages about jobs, queues, workers, the store and its files until stopped,"
+                        + " and the reading operations of WebHDFS under"
                         + " /webhdfs/v1/. Callers show their certificate. On loopback without certificates "
                         + "they show the token of the file that it names, which curl -H @FILE does; "
                         + "browsers ask for"
@@ -59,30 +54,12 @@ public final class WebCommand extends DaemonCommand {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
         }
-        Address bind = bind(line, settings);
-        PeerRole role = secrets(settings).hasBundle() ? PeerRole.WEB : PeerRole.CLIENT;
-        RemoteStore remote = closer.add(RemoteStore.open(role, settings.text(SettingKey.CLUSTER), settings));
-        if (role == PeerRole.CLIENT) {
-            remote.mustAnswer(); // a daemon of a cluster may start before the masters
+        WebService web = new WebService(bind(line, settings), settings, closer);
+        if (!web.token().isEmpty()) {
+            Path file = leave(web.token(), web.address());
+            System.out.println("curl -H @" + file + " '" + web.url() + "webhdfs/v1/?op=LISTSTATUS'");
         }
-        StoreHealth health = closer.add(new StoreHealth(remote));
-        if (remote.secrets().hasBundle()) {
-            AccessControl access = closer.add(AccessControl.of(PeerRole.WEB, remote.secrets(), settings));
-            Visitors visitors = new CertifiedVisitors(
-                    access, person -> remote.storeOf(new UserIdentity(person, List.of())), Clock.SYSTEM);
-            return "https://"
-                    + closer.add(new WebServer(bind, host(settings), access.certificates(), visitors, health::isGood))
-                            .address()
-                    + "/";
-        }
-        String token = remote.secrets().readToken();
-        WebServer server = closer.add(WebServer.start(bind, host(settings), token, remote.store(), health::isGood));
-        String url = "http://" + server.address() + "/";
-        if (!token.isEmpty()) {
-            Path file = leave(token, server.address());
-            System.out.println("curl -H @" + file + " '" + url + "webhdfs/v1/?op=LISTSTATUS'");
-        }
-        return url;
+        return web.url();
     }
 
     /** Writes the token to a file that only its owner may read, in the form of the header that callers must send. */

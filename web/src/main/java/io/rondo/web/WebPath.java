@@ -9,7 +9,6 @@ import java.util.List;
 
 /** Paths in URLs: each name is percent-encoded by itself and decoded once. */
 final class WebPath {
-    private static final String PLAIN = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
 
     private WebPath() {}
 
@@ -67,19 +66,5 @@ final class WebPath {
         } catch (CharacterCodingException e) {
             throw HttpError.badRequest("The names in a URL must be UTF-8.");
         }
-    }
-
-    static String encode(String name) {
-        StringBuilder encoded = new StringBuilder();
-        for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
-            if (PLAIN.indexOf(b) >= 0) {
-                encoded.append((char) b);
-            } else {
-                encoded.append('%')
-                        .append(Character.toUpperCase(Character.forDigit(b >> 4 & 15, 16)))
-                        .append(Character.toUpperCase(Character.forDigit(b & 15, 16)));
-            }
-        }
-        return encoded.toString();
     }
 }

@@ -7,7 +7,12 @@ import io.rondo.base.net.HttpReply;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.security.Secrets;
-import io.rondo.dfs.client.FileStore;
+import io.rondo.web.html.Html;
+import io.rondo.web.html.Page;
+import io.rondo.web.html.Widgets;
+import io.rondo.web.pages.ClusterClients;
+import io.rondo.web.pages.Parameters;
+import io.rondo.web.pages.Routes;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -17,18 +22,12 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves {@code GET} and {@code HEAD} requests for {@code /files/…} and {@code /webhdfs/v1/…}. Changes nothing in the
- * store.
- */
+/** Serves {@code GET} and {@code HEAD} requests for the pages and for {@code /webhdfs/v1/…}. Changes nothing. */
 public final class WebServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
     private static final String WEBHDFS = "/webhdfs/v1";
 
-    /**
-     * Headers of all replies: pages run no scripts, load nothing and cannot be framed, and browsers never interpret a
-     * file as a page.
-     */
+    /** Headers of all replies, so that browsers never run a file as a page. A {@link Page} brings its own policy. */
     private static final Map<String, String> SECURITY_HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
@@ -74,8 +73,9 @@ public final class WebServer implements AutoCloseable {
      * @param token the token that requests must contain; if it is empty, all requests are accepted
      * @param healthy the answer of {@code /health}; must not block
      */
-    public static WebServer start(Address bind, String host, String token, FileStore store, BooleanSupplier healthy) {
-        return new WebServer(bind, host, Optional.empty(), Visitors.withToken(token, store), healthy);
+    public static WebServer start(
+            Address bind, String host, String token, ClusterClients cluster, BooleanSupplier healthy) {
+        return new WebServer(bind, host, Optional.empty(), Visitors.withToken(token, cluster), healthy);
     }
 
     public Address address() {
@@ -98,7 +98,7 @@ public final class WebServer implements AutoCloseable {
                 throw new HttpError(405, "UnsupportedOperationException", "This server only reads the store.");
             }
             return new Admission.Admitted(
-                    visitor.name(), visitor.check(), () -> secured(answer(request, visitor.store(), program)));
+                    visitor.name(), visitor.check(), () -> secured(answer(request, visitor.cluster(), program)));
         } catch (HttpError e) {
             return new Admission.Immediate(secured(refused(e, program)));
         }
@@ -110,9 +110,9 @@ public final class WebServer implements AutoCloseable {
         return new HttpReply(reply.status(), headers, reply.length(), reply.content());
     }
 
-    private HttpReply answer(WebRequest request, FileStore store, boolean program) {
+    private HttpReply answer(WebRequest request, ClusterClients cluster, boolean program) {
         try {
-            return route(request, store);
+            return route(request, cluster);
         } catch (HttpError e) {
             return refused(e, program);
         } catch (RondoException e) {
@@ -124,7 +124,7 @@ public final class WebServer implements AutoCloseable {
     }
 
     private static HttpReply refused(HttpError refusal, boolean program) {
-        HttpReply refused = program ? WebHdfs.refused(refusal) : FilePages.refused(refusal);
+        HttpReply refused = program ? WebHdfs.refused(refusal) : page(refusal).reply(refusal.status());
         return switch (refusal.status()) {
             case 401 -> refused.with("WWW-Authenticate", "Basic realm=\"rondo\", charset=\"UTF-8\"");
             case 405 -> refused.with("Allow", "GET, HEAD");
@@ -132,12 +132,27 @@ public final class WebServer implements AutoCloseable {
         };
     }
 
-    private HttpReply route(WebRequest request, FileStore store) throws IOException {
+    /** The page of an outage is live, so it turns into the wanted one when the cluster is back. */
+    private static Page page(HttpError refusal) {
+        String title =
+                switch (refusal.status()) {
+                    case 401, 403 -> "Not allowed";
+                    case 404 -> "Not found";
+                    case 503 -> "The cluster does not answer";
+                    default -> "Not served";
+                };
+        return Page.of(
+                null,
+                title,
+                refusal.status() == 503,
+                Html.tag("h1", title),
+                Widgets.notice("failed", refusal.getMessage()));
+    }
+
+    private HttpReply route(WebRequest request, ClusterClients cluster) throws IOException {
         String path = request.path();
-        WebHdfs webHdfs = new WebHdfs(store);
-        if (path.equals("/")) {
-            return HttpReply.text(302, "text/plain", "").with("Location", FilePages.ROOT + "/");
-        }
+        WebHdfs webHdfs = new WebHdfs(cluster.store());
+
         if (isBelow(path, WEBHDFS)) {
             return "GETDELEGATIONTOKEN".equalsIgnoreCase(request.query().get("op"))
                     ? WebHdfs.token(visitors.delegate(request.sent()))
@@ -148,9 +163,16 @@ public final class WebServer implements AutoCloseable {
             String accept = request.header("Accept");
             return accept != null && accept.startsWith("application/json")
                     ? webHdfs.list(file)
-                    : new FilePages(store).answer(file, request.header("Range"), request.header("If-Range"));
+                    : new FilePages(cluster.store())
+                            .answer(
+                                    file,
+                                    new Parameters(request.query()),
+                                    request.header("Range"),
+                                    request.header("If-Range"));
         }
-        throw HttpError.missing("This server only has " + FilePages.ROOT + "/ and " + WEBHDFS + "/.");
+        return Routes.page(WebPath.names(path), new Parameters(request.query()), cluster)
+                .orElseThrow(() -> HttpError.missing("There is no such page."))
+                .reply(200);
     }
 
     private static boolean isBelow(String path, String root) {

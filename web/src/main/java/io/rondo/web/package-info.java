@@ -1,5 +1,2 @@
-/**
- * The store over HTTP, read-only: pages for people and WebHDFS for programs. Start with {@link
- * io.rondo.web.WebServer}. Uses the store's client like any other client.
- */
+/** The web server: it identifies visitors, and serves the pages, the files and WebHDFS. It only reads. */
 package io.rondo.web;

@@ -4,13 +4,17 @@ import io.rondo.authority.Authority;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.rpc.Address;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.SettingOptions;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
+import io.rondo.web.WebService;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -39,6 +43,7 @@ final class MiniClusterCommand extends DaemonCommand {
         options.addOption(option("processes", null, "run each daemon in its own process"));
         options.addOption(
                 option("certificates", null, "use TLS and certificates even on loopback; only with --processes"));
+        options.addOption(option("web-port", "PORT", "the port of the pages; a free one if not given"));
         options.addOption(option("masters", "N", "jobmasters, of which one leads (1)"));
         options.addOption(option("nodes", "N", "storage nodes (1)"));
         options.addOption(option("workers", "N", "workers (1)"));
@@ -75,6 +80,9 @@ final class MiniClusterCommand extends DaemonCommand {
             }
             shape = shape.importing(Path.of(line.getOptionValue("import")));
         }
+        Address web = new Address(settings.text(SettingKey.BIND), number(line, "web-port", 0, 0, 65_535));
+        Map<String, String> webSettings = new HashMap<>(settings.given());
+        webSettings.remove(SettingKey.SECRETS.key()); // the cluster makes its own
         String addresses;
         if (line.hasOption("processes")) {
             ProcessCluster cluster = closer.add(
@@ -82,6 +90,7 @@ final class MiniClusterCommand extends DaemonCommand {
                             ? ProcessCluster.startWithCertificates(
                                     shape.withZooKeepers(zooKeepers), Machines.here(settings.text(SettingKey.BIND)))
                             : ProcessCluster.start(shape.withZooKeepers(zooKeepers)));
+            cluster.webSettings().forEach(webSettings::putIfAbsent);
             if (Authority.exists(cluster.authority())) {
                 System.out.println(
                         "Bundles for other people: bin/secrets --authority " + cluster.authority() + " user NAME");
@@ -91,6 +100,8 @@ final class MiniClusterCommand extends DaemonCommand {
         } else {
             addresses = closer.add(ThreadCluster.start(shape)).addresses();
         }
+        webSettings.put(SettingKey.CLUSTER.key(), addresses);
+        System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
         System.out.println("The cluster runs. Try:\n  bin/fs --cluster " + addresses + " -ls /\n  bin/submit --cluster "
                 + addresses + " examples pi 4 100000 rondo:/pi\n  bin/jobs --cluster " + addresses + " list"
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));

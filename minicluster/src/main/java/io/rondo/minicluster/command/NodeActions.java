@@ -45,7 +45,7 @@ final class NodeActions {
         long start = System.nanoTime();
         String printed = "";
         NamespaceReply.Ring now = ring.describe();
-        while (!RingReport.settled(now) && System.nanoTime() - start < timeout.toNanos()) {
+        while (!now.settled() && System.nanoTime() - start < timeout.toNanos()) {
             String awaited = RingReport.awaited(now);
             if (!awaited.equals(printed)) {
                 System.out.println(awaited);
@@ -54,7 +54,7 @@ final class NodeActions {
             LockSupport.parkNanos(POLL_NANOS);
             now = ring.describe();
         }
-        return report(ring, now, RingReport.settled(now) && now.lostJournal().isEmpty());
+        return report(ring, now, now.settled() && now.lostJournal().isEmpty());
     }
 
     /** @param weight negative for the node's own */

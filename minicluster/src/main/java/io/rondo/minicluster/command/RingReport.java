@@ -20,17 +20,6 @@ import java.util.Set;
 final class RingReport {
     private RingReport() {}
 
-    /** Whether all chunks are replicated as they should be, as far as the nodes know. */
-    static boolean settled(NamespaceReply.Ring ring) {
-        SlotTable table = ring.table();
-        return !table.handingOff()
-                && ring.nodes().stream()
-                        .filter(node -> node.state() != NodeState.LOST)
-                        .allMatch(node -> node.state() != NodeState.SUSPECT
-                                && node.health().missing() == 0
-                                && (!owns(table, node) || node.complete() >= table.ownersVersion()));
-    }
-
     /** Whether nothing needs an administrator. Chunks that are being copied do not. */
     static boolean healthy(NamespaceReply.Ring ring) {
         return ring.lostJournal().isEmpty()
@@ -64,10 +53,6 @@ final class RingReport {
                 .orElse("Waiting for all nodes to report.");
     }
 
-    private static boolean owns(SlotTable table, RingNode node) {
-        return weight(node, table) > 0;
-    }
-
     private static double weight(RingNode node, SlotTable table) {
         return table.nodes().stream()
                 .filter(known -> known.id().equals(node.node().id()))
@@ -81,7 +66,7 @@ final class RingReport {
                 ring.nodes().stream().map(node -> document(node, ring.table())).toList();
         return new JsonObject()
                 .with("healthy", healthy(ring))
-                .with("settled", settled(ring))
+                .with("settled", ring.settled())
                 .with("cluster", ring.cluster())
                 .with("masters", view.masters())
                 .with("leadingMaster", view.leadingMaster())
@@ -164,7 +149,7 @@ final class RingReport {
         if (ring.table().nodes().stream().noneMatch(node -> node.weight() > 0)) {
             return "No node takes chunks: nothing can be written until one does.";
         }
-        return settled(ring) ? "Every node has what it owns." : "Nodes are being repaired or filled.";
+        return ring.settled() ? "Every node has what it owns." : "Nodes are being repaired or filled.";
     }
 
     private static void line(StringBuilder text, String format, Object... arguments) {

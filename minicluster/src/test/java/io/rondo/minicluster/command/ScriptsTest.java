@@ -336,6 +336,13 @@ class ScriptsTest {
         assertJobsExit(ExitCode.SUCCEEDED, "list");
         assertOneDocument(good);
         assertOneDocument("\"outputs\":[\"rondo:/good\"]");
+        assertJobsExit(ExitCode.SUCCEEDED, "list", "--state", "succeeded", "--last", "1");
+        assertOneDocument(good);
+        assertJobsExit(ExitCode.SUCCEEDED, "list", "--user", "nobody at all");
+        assertOneDocument("\"jobs\":[]");
+        assertJobsExit(ExitCode.BAD_USE, "list", "--state", "done");
+        assertJobsExit(ExitCode.SUCCEEDED, "why", good);
+        assertOneDocument("The longest stage is ");
         assertJobsExit(ExitCode.SUCCEEDED, "show", bad);
         assertOneDocument("\"attempts\":[{");
         assertJobsExit(ExitCode.SUCCEEDED, "workers");

@@ -131,10 +131,17 @@ final class AccessTable implements AutoCloseable {
                 "/health",
                 "/files/",
                 "/files/ann/diary",
+                "/jobs",
+                "/jobs/JOB",
+                "/jobs/JOB/attempts",
+                "/jobs/JOB/attempts/map-00000-0",
+                "/queues",
+                "/workers",
+                "/store",
                 "/webhdfs/v1/ann/diary?op=OPEN",
                 "/webhdfs/v1/?op=GETDELEGATIONTOKEN")) {
             row("web: " + page, actor -> {
-                String reply = RawTls.get(cluster.web, actor.key(), page);
+                String reply = RawTls.get(cluster.web, actor.key(), page.replace("JOB", job));
                 refusedIf(reply.startsWith("HTTP/1.1 403"));
                 assertTrue(reply.startsWith("HTTP/1.1 200"), reply);
             });

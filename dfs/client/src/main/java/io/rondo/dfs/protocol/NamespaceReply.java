@@ -75,7 +75,22 @@ public sealed interface NamespaceReply
             Optional<SlotMoves> lastMoves,
             int skipped,
             String lostJournal)
-            implements NamespaceReply {}
+            implements NamespaceReply {
+        /** Whether all chunks are replicated as they should be, as far as the nodes know. */
+        public boolean settled() {
+            return !table.handingOff()
+                    && nodes.stream()
+                            .filter(node -> node.state() != NodeState.LOST)
+                            .allMatch(node -> node.state() != NodeState.SUSPECT
+                                    && node.health().missing() == 0
+                                    && (!ownsSlots(node) || node.complete() >= table.ownersVersion()));
+        }
+
+        private boolean ownsSlots(RingNode node) {
+            return table.nodes().stream()
+                    .anyMatch(known -> known.id().equals(node.node().id()) && known.weight() > 0);
+        }
+    }
 
     /**
      * A node as it reported itself; its weight in the slot table may differ. {@code sinceReport} is in milliseconds.

@@ -9,6 +9,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.web.WebServer;
+import io.rondo.web.pages.ClusterClients;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
@@ -36,7 +37,12 @@ class WebHdfsTest {
     @BeforeAll
     static void start() throws Exception {
         cluster = MiniCluster.start(MiniClusterSettings.small().with(Settings.of(Map.of("rondo.chunk-size", "1m"))));
-        server = WebServer.start(new Address("127.0.0.1", 0), "localhost", "", cluster.store(), () -> true);
+        server = WebServer.start(
+                new Address("127.0.0.1", 0),
+                "localhost",
+                "",
+                new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace()),
+                () -> true);
         web = FileSystem.newInstance(URI.create("webhdfs://" + server.address()), new Configuration());
     }
 

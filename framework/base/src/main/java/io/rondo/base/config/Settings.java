@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The settings of one process. Immutable. An unknown key is refused with USER {@code unknown-setting} and a
@@ -167,6 +168,11 @@ public final class Settings {
             }
         }
         return all;
+    }
+
+    /** The defaults of the settings that go with a job, by key. */
+    public static Map<String, String> jobDefaults() {
+        return JOB_SETTINGS.stream().collect(Collectors.toMap(SettingKey::key, SettingKey::defaultValue));
     }
 
     /** Returns all explicitly set values by key, to pass them on to another process. */

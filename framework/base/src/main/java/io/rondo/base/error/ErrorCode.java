@@ -13,6 +13,7 @@ public enum ErrorCode {
     ACCESS_DENIED,
     BAD_ATTRIBUTES,
     BAD_CHUNK_TOKEN,
+    BAD_FILTER,
     BAD_PATH,
     CHUNK_LOST,
     DEADLINE_EXCEEDED,

@@ -78,6 +78,11 @@ public final class JobClient {
         return calls.call(ClientProtocol.WATCH, new ClientProtocol.WatchJob(job, known, millis), RETRY_TIMEOUT);
     }
 
+    /** The job's status now. */
+    public JobStatus status(String job) {
+        return calls.call(ClientProtocol.WATCH, new ClientProtocol.WatchJob(job, -1, 0), TIMEOUT);
+    }
+
     /** The newest jobs first. */
     public List<JobStatus> list(int most) {
         return jobs(most, "").jobs();

@@ -8,6 +8,8 @@ import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -24,7 +26,9 @@ record VisitorCalls(RpcServices checked) {
             ClientProtocol.WATCH,
             ClientProtocol.PROFILE,
             ClientProtocol.ATTEMPTS,
-            ClientProtocol.WORKERS);
+            ClientProtocol.WORKERS,
+            QueueProtocol.LIST,
+            LogProtocol.READ);
 
     CompletionStage<ClientProtocol.VisitorReply> serve(ClientProtocol.VisitorCall call, Caller web) {
         // A caller without a name would count as the owner of a cluster without certificates.

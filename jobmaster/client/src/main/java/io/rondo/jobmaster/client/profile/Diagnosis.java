@@ -152,7 +152,9 @@ public record Diagnosis(String summary, List<Finding> findings) {
                     + ", and could have used more for " + percent(queued) + " of its time.");
         }
         int wasted = job.stages().stream().mapToInt(StageProfile::wasted).sum();
-if (wasted > 0) { text.append(" " + count(wasted, "attempt") + " failed or got lost."); }
-return text.toString();
+        if (wasted > 0) {
+            text.append(" " + count(wasted, "attempt") + " failed or got lost.");
+        }
+        return text.toString();
     }
 }

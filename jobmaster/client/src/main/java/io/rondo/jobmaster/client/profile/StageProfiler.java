@@ -1,11 +1,11 @@
 package io.rondo.jobmaster.client.profile;
 
-import java.util.BitSet;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
 import io.rondo.plan.CounterNames;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,23 +19,23 @@ final class StageProfiler {
     /** A job's own code can report counters of any name. */
     private static final int MAX_COUNTERS = 40;
 
-private static final int MAX_TICKS = 10_000;
+    private static final int MAX_TICKS = 10_000;
 
     private final int number;
     private final int tasks;
     private final long ready;
-private final long end;
-private final long tickMillis;
+    private final long end;
+    private final long tickMillis;
 
-/** The ticks from {@code ready} on in which an attempt worked. A stage pauses before it repeats lost tasks. */
-private final BitSet active = new BitSet();
+    /** The ticks from {@code ready} on in which an attempt worked. A stage pauses before it repeats lost tasks. */
+    private final BitSet active = new BitSet();
 
     private final SpreadBuilder millis;
     private final SpreadBuilder bytes;
     private final SpreadBuilder records;
     private final WorkerPaces paces = new WorkerPaces();
     private final Map<String, Long> counters = new HashMap<>();
-    
+
     private long ended;
     private long lastResult;
     private int tried;
@@ -45,12 +45,12 @@ private final BitSet active = new BitSet();
     private LongestTask longest;
 
     /**
- * @param ready when the stage's inputs were complete
- * @param end of the job, or now
- */
-StageProfiler(int number, int tasks, long ready, long end) {
-this.end = end;
-this.tickMillis = Math.max(0, end - ready) / MAX_TICKS + 1;
+     * @param ready when the stage's inputs were complete
+     * @param end of the job, or now
+     */
+    StageProfiler(int number, int tasks, long ready, long end) {
+        this.end = end;
+        this.tickMillis = Math.max(0, end - ready) / MAX_TICKS + 1;
         this.number = number;
         this.tasks = tasks;
         this.ready = ready;
@@ -123,9 +123,11 @@ this.tickMillis = Math.max(0, end - ready) / MAX_TICKS + 1;
         }
     }
 
-    private int tick(long time) { return (int) (Math.max(0, Math.min(time, end) - ready) / tickMillis); }
+    private int tick(long time) {
+        return (int) (Math.max(0, Math.min(time, end) - ready) / tickMillis);
+    }
 
-private void waste(AttemptRun attempt) {
+    private void waste(AttemptRun attempt) {
         wasted++;
         wastedMillis += working(attempt);
     }

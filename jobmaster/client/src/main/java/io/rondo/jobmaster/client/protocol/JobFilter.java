@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import java.util.List;
@@ -33,7 +34,8 @@ public record JobFilter(String user, List<JobState> states, String name) {
                 .toList();
         if (states.isEmpty() && !state.isEmpty()) {
             throw RondoException.user(
-                    "bad-filter", "There is no state " + state + ". Use one of: " + String.join(", ", STATES) + ".");
+                    ErrorCode.BAD_FILTER,
+                    "There is no state " + state + ". Use one of: " + String.join(", ", STATES) + ".");
         }
         return new JobFilter(user, states, name);
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * A job as the client submits it. It contains no objects of user classes. {@code submission} is a unique id from the
@@ -124,14 +125,27 @@ public record JobSubmission(
         return Boolean.parseBoolean(settings.getOrDefault(key.key(), key.defaultValue()));
     }
 
+    /** The settings for people to read: without passwords, and without values whose key suggests a secret. */
+    public Map<String, String> shownSettings() {
+        Map<String, String> shown = new TreeMap<>();
+        settings.forEach((key, value) -> shown.put(
+                key,
+                key.matches("(?is).*(secret|passw|pwd|token|credential|(access|api|private).?key).*")
+                        ? "***"
+                        : withoutPassword(value)));
+        return shown;
+    }
+
+    private static String withoutPassword(String word) {
+        return word.replaceAll("(?is)(password=|pwd=).*", "$1***")
+                .replaceAll("(://[^/:@]*:|^jdbc:oracle:\\w+:\\w+/)[^/]*@", "$1***@");
+    }
+
     /** The program's class, arguments and content-addressed jars. */
     public record ProgramCode(String programClass, List<String> arguments, List<Artifact> jars) {
         /** The arguments for people to read: without the passwords of URLs, and of words like {@code password=…}. */
         public List<String> shownArguments() {
-            return arguments.stream()
-                    .map(word -> word.replaceAll("(?is)(password=|pwd=).*", "$1***")
-                            .replaceAll("(://[^/:@]*:|^jdbc:oracle:\\w+:\\w+/)[^/]*@", "$1***@"))
-                    .toList();
+            return arguments.stream().map(JobSubmission::withoutPassword).toList();
         }
     }
 

@@ -63,8 +63,6 @@ public record StageProfile(
         return StageKind.nameOf(number);
     }
 
-    
-
     public long counter(String name) {
         return counters.getOrDefault(name, 0L);
     }

@@ -78,8 +78,12 @@ class JobProfilerTest {
                 job.search(new AttemptQuery("j1-1", "", -1, "", true, null, 0)).matches());
     }
 
-@Test void thePauseBeforeALostTaskRunsAgainIsNotTimeOfItsStage() {
-JobProfile job = new PlayedJob(1, 0).attempt(MAP, 0, 0, Outcome.OUTPUT_LOST, 0, new Cost(500, 1)).attempt(MAP, 0, 1, Outcome.SUCCEEDED, 8_000, new Cost(400, 1)).profile(JobState.SUCCEEDED);
-assertEquals(900, job.stages().get(0).span());
-}
+    @Test
+    void thePauseBeforeALostTaskRunsAgainIsNotTimeOfItsStage() {
+        JobProfile job = new PlayedJob(1, 0)
+                .attempt(MAP, 0, 0, Outcome.OUTPUT_LOST, 0, new Cost(500, 1))
+                .attempt(MAP, 0, 1, Outcome.SUCCEEDED, 8_000, new Cost(400, 1))
+                .profile(JobState.SUCCEEDED);
+        assertEquals(900, job.stages().get(0).span());
+    }
 }

@@ -1,0 +1,312 @@
+package io.rondo.tests.pages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.local.TestJob;
+import io.rondo.base.config.Settings;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.text.Quantities;
+import io.rondo.dfs.client.FileStore;
+import io.rondo.jobmaster.client.JobMasterClient;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.Networks;
+import io.rondo.web.WebServer;
+import io.rondo.web.pages.ClusterClients;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages of a real cluster in Chromium. {@code -Drondo.screenshots=DIR} saves a picture of each. */
+@Tag("process")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PagesInBrowserTest {
+    private static final int TASKS = Integer.getInteger("rondo.tasks", 100_000);
+    private static final int WIDE = 1_200;
+    private static final int PHONE = 375;
+    private static final Closer CLOSER = new Closer();
+    private static Browser browser;
+    private static MiniCluster cluster;
+    private static String site;
+
+    @BeforeAll
+    static void start() throws Exception {
+        browser = CLOSER.add(new Browser());
+        cluster = CLOSER.add(MiniCluster.start(MiniClusterSettings.small()
+                .with(1, 3, 3)
+                .with(Settings.of(Map.of(
+                        "rondo.slots",
+                        "2",
+                        "rondo.worker-timeout",
+                        "4s",
+                        "rondo.replication",
+                        "2",
+                        "rondo.dead-after",
+                        "5s")))));
+        site = serve(cluster, CLOSER);
+        browser.screen(WIDE, 900, "light");
+    }
+
+    private static String serve(MiniCluster shown, Closer closer) {
+        ClusterClients clients = new ClusterClients(shown.store(), shown.jobs(), shown.namespace());
+        return "http://rondo:token@"
+                + closer.add(WebServer.start(new Address("127.0.0.1", 0), "localhost", "token", clients, () -> true))
+                        .address();
+    }
+
+    @AfterAll
+    static void stop() {
+        CLOSER.close();
+    }
+
+    private static void assertShows(String selector, String text) throws IOException {
+        String shown = browser.text(selector);
+        assertTrue(shown.contains(text), shown);
+    }
+
+    /** Checks what must hold for each page: it fits the screen, has no foreign markup, and causes no complaint. */
+    private static void inspect(String name) throws IOException {
+        for (int width : List.of(PHONE, WIDE)) {
+            browser.screen(width, 900, "light");
+            photograph(name, width);
+            assertEquals(
+                    width,
+                    browser.evaluate("document.documentElement.scrollWidth").asInt(),
+                    name);
+        }
+        assertEquals(0, browser.count("img"));
+        assertEquals(List.of(), browser.complaints());
+    }
+
+    private static void photograph(String name, int width) throws IOException {
+        String directory = System.getProperty("rondo.screenshots");
+        if (directory != null) {
+            for (String scheme : List.of("dark", "light")) {
+                browser.screen(
+                        width, browser.evaluate("document.body.scrollHeight").asInt(), scheme);
+                Files.write(Path.of(directory, name + "-" + width + "-" + scheme + ".png"), browser.screenshot());
+            }
+        }
+    }
+
+    private static String runFailing(String name, String line) throws IOException {
+        byte[] input = ("12\n" + line + "\n").getBytes(StandardCharsets.UTF_8);
+        try (FileStore.StoreOutput out = cluster.store().create("/prices.txt", true)) {
+            out.write(input, 0, input.length);
+        }
+        return cluster.outcome(TestJob.of(ShownJobs.Failing.class, "rondo:/prices", "rondo:/prices.txt", name)
+                        .setting("db.password", "hunter2"))
+                .job();
+    }
+
+    @Test
+    @Order(1)
+    void aFailedJobShowsItsFailureAndLeadsToTheLog() throws IOException {
+        browser.open(site + "/jobs/" + runFailing("Import prices", "4,99"));
+        assertShows("#failure", "NumberFormatException");
+        assertShows("#failure", "prices.txt");
+        assertShows("#settings", "db.password***");
+        browser.await("#timeline rect.failed");
+        inspect("failed");
+        browser.click("#failure a");
+        browser.await("//*[@id='log'][contains(., 'parsing 4,99')]");
+        inspect("attempt");
+    }
+
+    @Test
+    @Order(2)
+    void aSkewedJobNamesItsLargePartition() throws IOException {
+        browser.open(site + "/jobs/"
+                + cluster.run(TestJob.of(ShownJobs.Skewed.class, "rondo:/totals"))
+                        .job());
+        assertShows("#why", "A large partition");
+        assertEquals(3, browser.count("#graph .node"));
+        inspect("skewed");
+        String task = browser.text("#why").replaceFirst(".*?Task (\\d) of stage reduce .*", "$1");
+        browser.click("#reduce h2 a");
+        assertShows("#attempts td", "reduce-0000" + task);
+        inspect("attempts");
+    }
+
+    @Test
+    @Order(3)
+    void thePageOfAHugeJobStaysSmallAndReachesEachAttempt() throws IOException {
+        try (Closer closer = new Closer()) {
+            Networks networks = Networks.inProcess();
+            MiniCluster large = closer.add(MiniCluster.start(
+                    MiniClusterSettings.small()
+                            .with(1, 1, 0)
+                            .with(Settings.of(Map.of("rondo.keep-jobs", "2", "rondo.worker-timeout", "1h"))),
+                    networks));
+            String job = large.submit(TestJob.of(ShownJobs.Wide.class, "rondo:/sweep", TASKS));
+            String page = serve(large, closer) + "/jobs/" + job;
+            InstantWorkers.finishMaps(
+                    new JobMasterClient(List.of(large.master().orElseThrow()), networks.rpc(PeerRole.WORKER)), TASKS);
+            visitHugeJob(page);
+            inspect("huge");
+            large.jobs().kill(job, "Its maps have left no outputs.");
+            browser.await("h1 .killed");
+            visitHugeJob(page);
+            findLastAttempt();
+        }
+    }
+
+    private static void visitHugeJob(String page) throws IOException {
+        browser.open(page);
+        System.out.println(
+                "A visit with " + TASKS + " tasks: "
+                        + browser.evaluate(
+                                "performance.getEntriesByType('navigation').map(it => `${Math.round(it.duration)} ms, ${it.decodedBodySize} bytes`)"));
+        assertShows("#map", Quantities.count(TASKS, "finished task"));
+        assertTrue(browser.count("*") < 5_000);
+    }
+
+    private static void findLastAttempt() throws IOException {
+        browser.click("#timeline h2 a");
+        browser.click("a[rel=next]");
+        assertShows(".pager", "page 2 ");
+        browser.type("/" + (TASKS - 1) + Browser.ENTER);
+        browser.await("//td/a[contains(., '" + (TASKS - 1) + "-0')]");
+    }
+
+    @Test
+    @Order(4)
+    void aRunningJobIsFollowedToItsEndWithoutLosingTheFocus(@TempDir Path directory) throws IOException {
+        Path gate = directory.resolve("gate");
+        String job = cluster.submit(
+                TestJob.of(ShownJobs.Eventful.class, "rondo:/sessions").setting("gate", gate));
+        browser.open(site + "/jobs/" + job);
+        browser.evaluate("document.querySelector('#timeline h2 a').focus()");
+        browser.await("#timeline rect.speculative");
+        browser.await("#timeline rect.failed");
+        browser.await("#timeline rect.cancelled");
+        List<AttemptRun> attempts = cluster.jobs().profile(job).timeline().attempts();
+        String rescuer = attempts.stream()
+                .filter(AttemptRun::speculative)
+                .findFirst()
+                .orElseThrow()
+                .worker();
+        String holder = cluster.jobs().workers().stream()
+                .filter(worker -> !worker.worker().equals(rescuer))
+                .max(Comparator.comparingInt(WorkerInfo::outputs))
+                .orElseThrow()
+                .worker();
+        cluster.stopWorker(Integer.parseInt(holder.split("-", -1)[1]));
+        browser.await("#timeline rect.lost");
+        assertShows("h1", "running");
+        inspect("running");
+        Files.createFile(gate);
+        browser.await("h1 .succeeded");
+        browser.await("#live[hidden]");
+        assertShows(":focus", "and logs");
+    }
+
+    @Test
+    @Order(5)
+    void aJobOfAClosedQueueSaysWhatItWaitsFor() throws IOException {
+        cluster.jobs()
+                .changeQueues(new QueueProtocol.ChangeQueues(
+                        List.of(QueueRule.parse(List.of("nightly", "limit=0"))), List.of(), false));
+        cluster.submit(TestJob.of(ShownJobs.Wide.class, "rondo:/later", 40).setting("rondo.queue", "nightly"));
+        browser.open(site + "/queues");
+        assertShows("#queues", "nightly");
+        browser.await("//*[@id='jobs']//small[contains(., 'limit')]");
+        inspect("queues");
+        browser.type("1");
+        browser.await("form");
+        inspect("jobs");
+    }
+
+    @Test
+    @Order(6)
+    void workersNodesAndFilesAreShown() throws IOException {
+        browser.open(site + "/workers");
+        assertShows("#workers", "iB free");
+        inspect("workers");
+        browser.type("4");
+        assertShows("#ring", "33%");
+        assertEquals(3, browser.count("#nodes tbody tr"));
+        inspect("store");
+        cluster.store().mkdirs("/logs/" + "long".repeat(50));
+        browser.type("5");
+        browser.click("//a[.='logs/']");
+        assertShows("#files", "longlong");
+        inspect("files");
+    }
+
+    @Test
+    @Order(7)
+    void theKeyboardFindsAJobWhoseMarkupStaysText() throws IOException {
+        runFailing(ShownJobs.MARKUP, ShownJobs.MARKUP);
+        browser.open(site);
+        browser.type("/<IMG" + Browser.ENTER);
+        browser.await("input[value='<IMG']");
+        assertEquals(1, browser.count("#jobs tbody tr"));
+        browser.type("j" + Browser.ENTER);
+        assertShows("#failure", ShownJobs.MARKUP);
+        assertShows("h1", ShownJobs.MARKUP);
+        inspect("markup");
+        String background = "getComputedStyle(document.body).backgroundColor";
+        String light = browser.evaluate(background).asText();
+        browser.type("t");
+        assertNotEquals(light, browser.evaluate(background).asText());
+    }
+
+    @Test
+    @Order(8)
+    void aStoppedNodeIsReported() throws IOException {
+        int stopped = (cluster.leadingNode() + 1) % 3;
+        browser.open(site + "/store");
+        cluster.stopNode(stopped);
+        String node = browser.text("#nodes tr:has(.lost) b");
+        browser.await("//*[@id='ring'][contains(., '50%')]");
+        assertShows(".notice", "No report from " + node);
+        inspect("node-lost");
+    }
+
+    @Test
+    @Order(9)
+    void theAddressThatTheMiniclusterPrintsOpensItsPages() throws Exception {
+        Process command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.rondo.minicluster.command.MiniClusterCommand")
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String printed = command.inputReader()
+                    .lines()
+                    .takeWhile(line -> !line.startsWith("ready "))
+                    .collect(Collectors.joining(" "));
+            browser.open(printed.replaceFirst(".*Pages at (\\S+).*", "$1"));
+            assertShows("#jobs", "No jobs yet");
+        } finally {
+            command.destroy();
+            command.waitFor();
+        }
+        browser.await("//*[@id='live'][.='No answer']");
+    }
+}

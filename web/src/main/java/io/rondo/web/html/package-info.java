@@ -1,0 +1,2 @@
+/** Markup that escapes all text, and the frame and parts that all pages share. It knows nothing of jobs or files. */
+package io.rondo.web.html;

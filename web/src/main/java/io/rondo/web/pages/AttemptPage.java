@@ -1,0 +1,88 @@
+package io.rondo.web.pages;
+
+import static io.rondo.base.text.Quantities.duration;
+import static io.rondo.web.html.Html.tag;
+import static io.rondo.web.html.Widgets.fact;
+import static io.rondo.web.html.Widgets.facts;
+import static io.rondo.web.html.Widgets.link;
+import static io.rondo.web.html.Widgets.row;
+import static io.rondo.web.html.Widgets.section;
+import static io.rondo.web.html.Widgets.time;
+
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.AttemptQuery;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.web.html.Area;
+import io.rondo.web.html.Html;
+import io.rondo.web.html.Page;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One attempt with its log and counters, and the other attempts of its task. */
+final class AttemptPage {
+    private static final Pattern NAME = Pattern.compile("(\\w+)-(\\d{1,9})-\\d+");
+    private static final int TAIL_CHARACTERS = 50_000;
+
+    private AttemptPage() {}
+
+    /** Empty if the job has no attempt of this name. */
+    static Optional<Page> of(JobClient client, String job, String name, Parameters given) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        JobStatus status = client.status(job);
+        List<AttemptRun> task = client.attempts(new AttemptQuery(
+                        job,
+                        parts.group(1),
+                        Integer.parseInt(parts.group(2)),
+                        "",
+                        false,
+                        AttemptQuery.Order.EARLIEST,
+                        0))
+                .attempts();
+        boolean whole = given.text("log").equals("whole");
+        return task.stream()
+                .filter(attempt -> attempt.id().name().equals(name))
+                .findFirst()
+                .map(attempt -> Page.of(
+                        Area.JOBS,
+                        name + " of " + job,
+                        !status.state().isFinal() && !whole,
+                        tag(
+                                "p.trail",
+                                link(Routes.job(job), status.name(), " ", job),
+                                " / ",
+                                link(Routes.attempts(job), "Attempts")),
+                        tag("h1", name, " ", AttemptListPage.state(attempt)),
+                        facts(
+                                fact("Time", duration(attempt.millis())),
+                                fact("Started", time(attempt.started())),
+                                fact("Worker", attempt.worker())),
+                        tag(
+                                "div",
+                                attempt.message().isEmpty()
+                                        ? null
+                                        : section("failure", "Why it ended", tag("pre", attempt.message()))),
+                        log(client, attempt.id(), whole),
+                        section("attempts", "Attempts of this task", AttemptListPage.attempts(task, status)),
+                        section("counters", "Counters", JobPage.counters(attempt.counters()))));
+    }
+
+    private static Html log(JobClient client, AttemptId attempt, boolean whole) {
+        String log = client.log(attempt);
+        int from = whole ? 0 : Math.max(0, log.length() - TAIL_CHARACTERS);
+        return section(
+                "log",
+                from == 0
+                        ? "Log"
+                        : row("The end of the log", link(Routes.attempt(attempt).with("log", "whole"), "Whole log →")),
+                log.isEmpty()
+                        ? tag("p.empty", "The attempt has printed nothing.")
+                        : tag("div.log", tag("pre", log.substring(from))).with("tabindex", 0));
+    }
+}

@@ -1,0 +1,139 @@
+package io.rondo.web.pages;
+
+import static io.rondo.base.text.Quantities.bytes;
+import static io.rondo.base.text.Quantities.count;
+import static io.rondo.base.text.Quantities.percent;
+import static io.rondo.web.html.Html.tag;
+import static io.rondo.web.html.Widgets.fact;
+import static io.rondo.web.html.Widgets.legend;
+import static io.rondo.web.html.Widgets.link;
+import static io.rondo.web.html.Widgets.muted;
+import static io.rondo.web.html.Widgets.row;
+import static io.rondo.web.html.Widgets.section;
+
+import io.rondo.base.text.Quantities;
+import io.rondo.jobmaster.client.profile.WorkKind;
+import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.JobProfile;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.StageProfile.Spread;
+import io.rondo.web.html.Html;
+import io.rondo.web.html.Svg;
+import io.rondo.web.html.Url;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+
+/** How time, bytes and records are spread over the tasks of a stage, and which work took the time. */
+record StageSection(JobProfile job, StageProfile stage) {
+    private static final int MAX_STAGES = 30;
+    private static final int CHART_HEIGHT = 64;
+    private static final int MIN_COLUMNS = 8;
+
+    static List<Html> all(JobProfile job) {
+        List<StageProfile> measured = job.stages().stream()
+                .filter(stage -> stage.finished() > 0 && StageKind.of(stage.number()) != StageKind.PLAN)
+                .toList();
+        List<Html> sections = new ArrayList<>();
+        measured.stream()
+                .sorted(Comparator.comparingLong(StageProfile::span).reversed())
+                .limit(MAX_STAGES)
+                .sorted(Comparator.comparingInt(measured::indexOf))
+                .forEachOrdered(stage -> sections.add(new StageSection(job, stage).html()));
+        if (measured.size() > MAX_STAGES) {
+            sections.add(tag(
+                    "p",
+                    muted("These are the ", MAX_STAGES, " longest stages. The graph leads to the attempts of all.")));
+        }
+        return sections;
+    }
+
+    private Html html() {
+        long files = stage.counter(AttemptRun.INPUT_FILES);
+        long spills = stage.counter(AttemptRun.SPILLS);
+        return section(
+                stage.name(),
+                row("Stage " + stage.name(), link(attempts().with("order", "longest"), "Longest attempts →")),
+                tag(
+                        "p.muted",
+                        count(stage.finished(), "finished task"),
+                        files == 0 ? "" : " · " + count(files, "file"),
+                        " · ",
+                        spills == 0
+                                ? "no spills"
+                                : count(spills, "spill") + " of " + bytes(stage.counter(AttemptRun.SPILLED_BYTES))
+                                        + " in all"),
+                tag(
+                        "div.spreads",
+                        spread("Time", stage.millis(), Quantities::duration),
+                        spread("Bytes read", stage.bytes(), Quantities::bytes),
+                        spread("Records read", stage.records(), Quantities::count)),
+                work());
+    }
+
+    private Url attempts() {
+        return Routes.attempts(job.status().job()).with("stage", stage.name());
+    }
+
+    private Html spread(String title, Spread spread, LongFunction<String> unit) {
+        if (spread.max() == 0) {
+            return null;
+        }
+        if (spread.peaks().size() == 1) {
+            return tag("dl.quantiles", fact(title, unit.apply(spread.max())));
+        }
+        String noun = StageKind.of(stage.number()) == StageKind.MAP ? "task" : "partition";
+        List<Long> peaks = spread.peaks();
+        int group = spread.tasksPerPeak();
+        return tag(
+                "figure",
+                tag("figcaption", tag("b", title), muted(unit.apply(spread.sum()), " in all")),
+                Svg.chart(
+                        title + " of each " + noun,
+                        CHART_HEIGHT,
+                        IntStream.range(0, peaks.size())
+                                .mapToObj(i -> Svg.column(
+                                        "rect.bar." + StageGraphChart.tone(job, stage.number()),
+                                        i,
+                                        Math.max(MIN_COLUMNS, peaks.size()),
+                                        (double) peaks.get(i) / spread.max(),
+                                        CHART_HEIGHT,
+                                        tag(
+                                                "title",
+                                                noun,
+                                                group == 1 ? " " : "s from ",
+                                                count((long) i * group),
+                                                ": ",
+                                                unit.apply(peaks.get(i)))))),
+                tag(
+                        "small",
+                        group == 1 ? "a bar for each " + noun : "a bar for the highest of each " + count(group, noun)),
+                tag(
+                        "dl.quantiles",
+                        fact("min", unit.apply(spread.min())),
+                        fact("median", unit.apply(spread.median())),
+                        fact("95%", unit.apply(spread.high())),
+                        fact("max", unit.apply(spread.max()))));
+    }
+
+    private Html work() {
+        List<Html> parts = new ArrayList<>();
+        List<Html> keys = new ArrayList<>();
+        double left = 0;
+        for (WorkKind kind : WorkKind.values()) {
+            double share = kind.share(stage);
+            if (share >= 0.005) {
+                parts.add(Svg.box("rect.c" + kind.ordinal(), left, share, 0, 10));
+                keys.add(legend("c" + kind.ordinal(), kind.label() + " " + percent(share)));
+                left += share;
+            }
+        }
+        return tag(
+                "div.work",
+                Svg.chart("The tasks' time by kind of work", 10, parts),
+                tag("p.legend", keys, legend("track", "starting and reporting " + percent(1 - left))));
+    }
+}

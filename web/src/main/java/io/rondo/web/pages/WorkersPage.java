@@ -1,0 +1,104 @@
+package io.rondo.web.pages;
+
+import static io.rondo.base.text.Quantities.bytes;
+import static io.rondo.base.text.Quantities.count;
+import static io.rondo.base.text.Quantities.decimal;
+import static io.rondo.web.html.Html.tag;
+import static io.rondo.web.html.Widgets.badge;
+import static io.rondo.web.html.Widgets.fact;
+import static io.rondo.web.html.Widgets.facts;
+import static io.rondo.web.html.Widgets.meter;
+import static io.rondo.web.html.Widgets.row;
+import static io.rondo.web.html.Widgets.table;
+
+import io.rondo.dfs.client.ClusterProtocol.ClusterView;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
+import io.rondo.web.html.Area;
+import io.rondo.web.html.Html;
+import io.rondo.web.html.Page;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The workers with their load, disks and health, and the masters. */
+final class WorkersPage {
+    /** A disk that is fuller is shown in red. */
+    private static final double NEARLY_FULL = 0.9;
+
+    private WorkersPage() {}
+
+    static Page of(List<WorkerInfo> workers, ClusterView cluster) {
+        return Page.of(
+                Area.WORKERS,
+                "Workers",
+                true,
+                tag("h1", "Workers"),
+                facts(
+                        fact(
+                                "Active workers",
+                                workers.stream()
+                                        .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                                        .count(),
+                                " of ",
+                                workers.size()),
+                        fact(
+                                "Slots in use",
+                                slots(
+                                        workers.stream()
+                                                .mapToInt(worker -> Math.min(worker.running(), worker.slots()))
+                                                .sum(),
+                                        workers.stream()
+                                                .mapToInt(WorkerInfo::slots)
+                                                .sum())),
+                        fact("Masters", cluster.masters().size()),
+                        fact("Leading master", cluster.leadingMaster())),
+                tag(
+                                "section",
+                                table(
+                                        List.of(
+                                                "Worker",
+                                                "State",
+                                                "Slots",
+                                                "Load per processor",
+                                                "Scratch disk",
+                                                "#Map outputs",
+                                                "#Failures"),
+                                        workers.stream()
+                                                .sorted(Comparator.comparing(
+                                                        worker -> worker.state() == WorkerState.ACTIVE))
+                                                .map(WorkersPage::cells),
+                                        "There is no worker, so jobs wait. Start one with bin/worker."))
+                        .with("id", "workers"));
+    }
+
+    private static List<Object> cells(WorkerInfo worker) {
+        Optional<WorkerHealth> health = Optional.ofNullable(worker.health());
+        return row(
+                row(tag("b", worker.worker()), tag("small", worker.host())),
+                badge(worker.state()),
+                slots(worker.running(), worker.slots()),
+                health.map(WorkerHealth::load).map(WorkersPage::load),
+                health.map(known -> disk(known.scratchFree(), known.scratchSize())),
+                count(worker.outputs()),
+                count(worker.failures()));
+    }
+
+    /** Attempts beyond the slots wait at their workers. */
+    static Html slots(int attempts, int slots) {
+        return meter(
+                "running",
+                (double) attempts / Math.max(1, slots),
+                count(Math.min(attempts, slots)) + " / " + count(slots));
+    }
+
+    static Html load(double perProcessor) {
+        return meter(perProcessor > 1.5 ? "warning" : "running", perProcessor, decimal(perProcessor));
+    }
+
+    static Html disk(long free, long size) {
+        double used = 1 - (double) free / Math.max(1, size);
+        return meter(used > NEARLY_FULL ? "failed" : "running", used, bytes(free) + " free");
+    }
+}
