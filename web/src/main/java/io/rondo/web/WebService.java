@@ -84,5 +84,4 @@ public final class WebService {
     public String urlWithToken() {
         return token.isEmpty() ? url() : "http://rondo:" + token + "@" + address() + "/";
     }
-
 }

@@ -1,11 +1,11 @@
 package io.rondo.tests.pages;
 
-import java.util.HashMap;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,9 +19,9 @@ final class InstantWorkers {
 
     static void finishMaps(JobMasterClient master, int maps) {
         Map<String, List<Report>> running = new HashMap<>();
-for (int poll = 0, assigned = 0; assigned < maps; poll++) {
+        for (int poll = 0, assigned = 0; assigned < maps; poll++) {
             String worker = "worker-" + poll % WORKERS;
-report(master, worker, running.getOrDefault(worker, List.of()));
+            report(master, worker, running.getOrDefault(worker, List.of()));
             WorkerProtocol.Work work = master.call(
                     WorkerProtocol.POLL,
                     new WorkerProtocol.Poll(
@@ -37,13 +37,17 @@ report(master, worker, running.getOrDefault(worker, List.of()));
                             false,
                             false),
                     TIMEOUT);
-            running.put(worker, work.start().stream().map(map -> done(map.attempt())).toList());
-assigned += work.start().size();
-}
-running.forEach((worker, reports) -> report(master, worker, reports));
-}
+            running.put(
+                    worker,
+                    work.start().stream().map(map -> done(map.attempt())).toList());
+            assigned += work.start().size();
+        }
+        running.forEach((worker, reports) -> report(master, worker, reports));
+    }
 
-private static void report(JobMasterClient master, String worker, List<Report> reports) { master.call(WorkerProtocol.REPORT, new WorkerProtocol.Reports(worker, reports), TIMEOUT); }
+    private static void report(JobMasterClient master, String worker, List<Report> reports) {
+        master.call(WorkerProtocol.REPORT, new WorkerProtocol.Reports(worker, reports), TIMEOUT);
+    }
 
     private static Report done(AttemptId map) {
         long records = 1_000 + map.task() / 100L;

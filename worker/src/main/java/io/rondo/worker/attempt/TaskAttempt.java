@@ -137,6 +137,7 @@ final class TaskAttempt implements TaskHost {
         if (!stage.outputs().isEmpty()) {
             counters.put("rondo.output-records", records(written));
             manifest = services.keep(outputs.prepare(counters));
+            counters.putAll(attempt.times()); // finishing the files may take most of the time
         }
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
         if (output == null) {

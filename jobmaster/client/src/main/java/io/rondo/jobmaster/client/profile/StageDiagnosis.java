@@ -37,8 +37,8 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
 
     private static final int MANY_FILES = 100;
     private static final long SMALL_FILE_BYTES = 256 << 10;
-    private static final int MANY_TASKS = 500;
-    private static final long TINY_TASK_MILLIS = 20;
+    private static final int MANY_TASKS = 200;
+    private static final long TINY_TASK_MILLIS = 50;
 
     /** Where two rules would explain the same time, only the more specific one speaks. */
     List<Finding> findings() {
@@ -216,7 +216,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                         + percent(share) + " of its tasks' time.",
                 "Give tasks more memory with the workers' rondo.worker-memory and rondo.task-heap, or less data with "
                         + (readsPartitions() ? "more partitions" : "a smaller rondo.split-size")
-                        + ". Filter or fold records before the shuffle.");
+                        + ". Filter or fold records before the shuffle; a fold spills less often with a larger rondo.fold-buffer.");
     }
 
     private Optional<Finding> waste() {

@@ -113,12 +113,12 @@ final class StageProfiler {
                 counters.merge(name, value, Long::sum);
             }
         });
-        paces.add(result.worker(), working(result), result, false);
+        paces.add(result, working(result), result, false);
         for (AttemptRun other : task) {
             if (other.outcome() == Outcome.CANCELLED
                     && other.started() < result.started()
                     && other.ended() >= result.ended()) {
-                paces.add(other.worker(), working(other), result, working(other) >= 2 * working(result));
+                paces.add(other, working(other), result, working(other) >= 2 * working(result));
             }
         }
     }

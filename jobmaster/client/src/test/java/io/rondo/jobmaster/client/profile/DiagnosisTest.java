@@ -86,6 +86,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void aWorkerWithMostlyFirstAttemptsIsNotSlow() {
+        for (int laterOnSecond : List.of(0, 1)) {
+            PlayedJob job = new PlayedJob(7 + laterOnSecond, 0);
+            for (int task = 0; task < 4; task++) {
+                job.attempt(MAP, task, task % 2, Outcome.SUCCEEDED, 0, new Cost(15_000, SPLIT));
+            }
+            for (int task = 4; task < 7 + laterOnSecond; task++) {
+                job.attempt(MAP, task, task / 7, Outcome.SUCCEEDED, 15_000, new Cost(1_400, SPLIT));
+            }
+            assertHealthy(job);
+        }
+    }
+
+    @Test
     void aWorkerWithLargerTasksIsNotSlow() {
         assertHealthy(new PlayedJob(200, 0)
                 .run(MAP, 4, (task, worker) -> worker == 2 ? new Cost(25_000, 5 * SPLIT) : USUAL));
