@@ -272,7 +272,7 @@ final class JobHistory {
     /** Reads the pages of a file. */
     private static final class Pages implements Iterator<byte[]>, AutoCloseable {
         private final StoreInput in;
-        private final byte[] read = new byte[READ_BYTES];
+        private byte[] read = new byte[READ_BYTES];
         /** The position in the file at which {@code read} begins, and the number of its valid bytes. */
         private long from;
 
@@ -314,6 +314,9 @@ final class JobHistory {
             try {
                 for (int done = 0; done < length; ) {
                     if (at >= from + bytes) {
+                        if (length - done > read.length) { // each read is a request to a storage node
+                            read = new byte[length - done];
+                        }
                         from = at;
                         bytes = in.read(at, read, 0, read.length);
                         if (bytes <= 0) {
