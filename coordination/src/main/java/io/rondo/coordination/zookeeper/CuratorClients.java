@@ -199,7 +199,7 @@ final class CuratorClients {
                                     .orElse("") + "."
                             + ZooKeeperTls.whyRefused(address, settings.tls())
                                     .map(why -> " " + why)
-                                    .orElse(""),
+                                    .orElse(" An ensemble serves only while most of its servers run."),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

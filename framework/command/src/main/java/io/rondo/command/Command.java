@@ -259,7 +259,7 @@ public abstract class Command {
         return "";
     }
 
-    public static Option jsonOption() {
+    private static Option jsonOption() {
         return option(JSON, null, "print one line of JSON on standard output, and nothing else there");
     }
 

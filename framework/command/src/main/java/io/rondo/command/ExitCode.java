@@ -23,7 +23,10 @@ public enum ExitCode {
 
     /** The exit code for an error before there was a job. */
     public static ExitCode of(RondoException e) {
-        if (e.is(ErrorCode.NO_CLUSTER) || e.is(ErrorCode.UNREACHABLE) || e.is(ErrorCode.STORE_UNREACHABLE)) {
+        if (e.is(ErrorCode.NO_CLUSTER)
+                || e.is(ErrorCode.UNREACHABLE)
+                || e.is(ErrorCode.STORE_UNREACHABLE)
+                || e.code().equals("coordination-unreachable")) {
             return NO_CLUSTER;
         }
         return e.kind() == ErrorKind.USER ? BAD_USE : FAILED;

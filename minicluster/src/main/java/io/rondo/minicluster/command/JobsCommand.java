@@ -62,8 +62,7 @@ final class JobsCommand extends ClusterCommand {
                         "state", "STATE", "list only jobs in this state: " + String.join(", ", JobFilter.STATES)))
                 .addOption(option("name", "TEXT", "list only jobs whose name contains this, in any case"))
                 .addOption(option("last", "N", "list so many jobs (" + ListAction.DEFAULT_LIMIT + ")"))
-                .addOption(LogsAction.followOption())
-                .addOption(jsonOption());
+                .addOption(LogsAction.followOption());
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class SubmitCommand extends Command {
                 option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("quiet", null, "print nothing but errors"));
-        options.addOption(jsonOption());
+
         options.addOption(option(
                 "detach",
                 null,

@@ -19,8 +19,8 @@ import org.apache.hadoop.fs.FileSystem;
 final class CommandWalk {
     /** @param checks each {@code /pointer}, {@code /pointer=VALUE} or {@code /pointer>VARIABLE} */
     record Step(int exit, String command, String arguments, List<String> checks) {
-        String action() {
-            return command + " " + arguments.split(" ")[0];
+        String line() {
+            return command + " " + arguments + " ";
         }
     }
 

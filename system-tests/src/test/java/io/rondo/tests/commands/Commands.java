@@ -54,6 +54,12 @@ final class Commands {
         }
         String text = printed.toString(StandardCharsets.UTF_8);
         assertEquals(exit, actual, line + ": " + text);
+        if (exit == 0 && line.matches("jobs .* logs .*")) { // it has an object for each line, so that it can follow
+            for (String one : text.lines().toList()) {
+                assertTrue(JSON.readTree(one).isObject(), one);
+            }
+            return JSON.missingNode();
+        }
         assertEquals(1, text.lines().count(), line + ": " + text);
         JsonNode document = JSON.readTree(text);
         assertTrue(document.isObject(), line + ": " + text);

@@ -11,12 +11,12 @@ import io.rondo.tests.commands.CommandWalk.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,16 +46,37 @@ class EveryCommandTest {
     @MethodSource("commands")
     void eachActionOfTheHelpIsInTheWalk(String command) throws Exception {
         var help = Commands.run(0, command + " --help");
-        Pattern action = Pattern.compile(command.equals("fs") ? "\\t\\[(-\\w+)" : "(?:^| \\| )([a-z][\\w-]*)");
-        Set<String> missing = action.matcher(
-                        help.path(command.equals("fs") ? "output" : "arguments").asText())
-                .results()
-                .map(found -> command + " " + found.group(1))
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> missing = new TreeSet<>(
+                command.equals("fs")
+                        ? all("\\t\\[(-\\w+)", help.path("output").asText())
+                        : actions(help.path("arguments").asText()));
         assertTrue(!missing.isEmpty()
                 || !Set.of("fs", "jobs", "ring", "secrets", "settings").contains(command));
-        CommandWalk.steps().forEach(step -> missing.remove(step.action()));
+        CommandWalk.steps()
+                .forEach(step -> missing.removeIf(action -> step.line().startsWith(command + " " + action + " ")));
         assertEquals(Set.of(), missing, "add them to walk.txt");
+    }
+
+    /** From {@code list | queue [set NAME | load FILE]}: list, queue, queue set and queue load. */
+    private static List<String> actions(String usage) {
+        List<String> actions = new ArrayList<>();
+        String outer = "";
+        for (String part : usage.replaceAll("\\[[^\\[\\] ]*]", "").split(" \\| ")) {
+            for (String word : all("(?:^|\\[)([a-z][\\w-]*)", part)) {
+                actions.add(outer + word);
+                outer = part.startsWith(word + " [") ? word + " " : outer;
+            }
+            outer = part.endsWith("]") ? "" : outer;
+        }
+        return actions;
+    }
+
+    private static List<String> all(String group, String text) {
+        return Pattern.compile(group)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     @Test
@@ -69,7 +90,7 @@ class EveryCommandTest {
     void eachActionThatNeedsAClusterEndsWithThreeWithoutOne() throws Exception {
         List<Step> steps = CommandWalk.steps().stream()
                 .filter(step -> step.exit() == 0)
-                .filter(step -> !step.action().matches("secrets .*|settings here|fs -(help|usage|moveFromLocal)"))
+                .filter(step -> !step.line().matches("(secrets|settings here|fs -help|fs -usage|fs -moveFromLocal) .*"))
                 .map(step -> new Step(3, step.command(), step.arguments(), List.of()))
                 .toList();
         CommandWalk.run(steps, "127.0.0.1:1", directory);
