@@ -88,6 +88,7 @@
     <netty.version>4.1.135.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <parquet.version>1.15.2</parquet.version> <!-- Spark's, so that the formats run there too -->
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -215,6 +216,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-bom</artifactId>
+        <version>${prometheus.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -78,6 +78,7 @@
                   <excludes>
                     <exclude>io.rondo:rondo-coordination</exclude>
                     <exclude>org.apache.zookeeper</exclude>
+                    <exclude>io.prometheus</exclude>
                     <exclude>org.apache.hadoop</exclude>
                   </excludes>
                 </bannedDependencies>

@@ -104,6 +104,7 @@
                   <exclude>io.grpc:*</exclude>
                   <exclude>io.netty:*</exclude>
                   <exclude>io.perfmark:*</exclude>
+                  <exclude>io.prometheus:*</exclude>
                   <exclude>io.dropwizard.metrics:*</exclude>
                   <exclude>com.google.guava:*</exclude>
                   <exclude>com.google.code.gson:*</exclude>

@@ -1,6 +1,7 @@
 package io.rondo.coordination;
 
 import io.rondo.base.leader.SnapshotStore;
+import io.rondo.base.metrics.Monitored;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,6 +84,11 @@ public interface Coordination extends AutoCloseable {
 
     /** Deletes a write-once cell whose job is over. */
     void forgetOnce(String cell);
+
+    /** The metrics and health of this session; none if it needs no network. */
+    default List<Monitored> monitored() {
+        return List.of();
+    }
 
     @Override
     void close();

@@ -9,6 +9,7 @@ import io.rondo.base.disk.Disk;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
@@ -339,6 +340,18 @@ public final class MiniCluster implements AutoCloseable {
     /** Stops a worker like SIGTERM: drains it first, for {@code atMost}. */
     public void drainWorker(int number, Duration atMost) {
         workers.remove(number).leave(atMost);
+    }
+
+    /** The parts that tell metrics and health, by the name of each daemon that runs now. */
+    public Map<String, List<Monitored>> monitored() {
+        Map<String, List<Monitored>> parts = new TreeMap<>(Map.of("zookeeper", zooKeeper.monitored()));
+        nodes.forEach((number, running) ->
+                parts.put("storage-" + number, running.node().monitored()));
+        workers.forEach((number, worker) -> parts.put("worker-" + number, worker.monitored()));
+        for (int i = 0; i < masters.size(); i++) {
+            parts.put("master-" + i, masters.get(i).monitored());
+        }
+        return parts;
     }
 
     public FileStore store() {

@@ -23,6 +23,7 @@ import io.rondo.worker.WorkerCommand;
 import io.rondo.worker.WorkerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class ProcessCluster implements AutoCloseable {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
     private static final String FOLLOW = "-follow";
     private static final String ELECT = "-elect";
+    private static final String METRICS = "-metrics";
 
     private final MiniClusterSettings shape;
     private final DataDirectory data;
@@ -52,11 +54,13 @@ public final class ProcessCluster implements AutoCloseable {
     private final ClusterSecrets secrets;
     private final DaemonProcesses processes;
     private final List<Address> masters = new ArrayList<>();
+    private final boolean certificates;
     private PortAssignments ports;
 
     private ProcessCluster(MiniClusterSettings shape, Machines machines, boolean certificates) {
         this.secrets = new ClusterSecrets(shape.data().resolve("secrets"), certificates);
         this.shape = shape;
+        this.certificates = certificates;
         this.data = shape.takeDirectory();
         this.machines = machines;
         this.processes = new DaemonProcesses(shape.data().resolve("logs"), machines);
@@ -159,6 +163,9 @@ public final class ProcessCluster implements AutoCloseable {
                 masters.add(master);
                 ClusterSecrets.leaveForCommands(secrets.ofClient(), master);
             }
+            for (String daemon : daemons) {
+                ports.assign(daemon + METRICS);
+            }
             ports.save();
         } catch (IOException e) {
             throw new UncheckedIOException("the directory " + shape.data() + " cannot be used", e);
@@ -249,6 +256,7 @@ public final class ProcessCluster implements AutoCloseable {
         for (SettingKey key : List.of(SettingKey.LOG_LEVEL, SettingKey.LOG_DIRECTORY)) {
             words.addAll(List.of("-D", key.key() + "=" + shape.settings().text(key)));
         }
+        words.addAll(metricsOption(name));
         return processes.spawn(name, ZooKeeperCommand.class, 256, words.toArray(String[]::new));
     }
 
@@ -303,6 +311,7 @@ public final class ProcessCluster implements AutoCloseable {
                 SettingKey.REPLICATION.key(),
                 Integer.toString(Math.min(shape.nodes(), Settings.of(Map.of()).number(SettingKey.REPLICATION))));
         List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(metricsOption(name));
         given.forEach((key, value) -> {
             all.add("-D");
             all.add(key + "=" + value);
@@ -313,6 +322,19 @@ public final class ProcessCluster implements AutoCloseable {
     /** The addresses of the masters, for the option {@code --cluster}. */
     public String addresses() {
         return String.join(",", masters.stream().map(Address::toString).toList());
+    }
+
+    /** A worker that is added later has no assigned port, and chooses one itself. */
+    private List<String> metricsOption(String name) {
+        return ports.names().contains(name + METRICS) ? List.of("--metrics-port", port(name + METRICS)) : List.of();
+    }
+
+    /** Where a daemon that was started with the cluster serves its metrics; {@code /health} is beside it. */
+    public URI metrics(String name) {
+        boolean onLoopback = name.equals("zookeeper"); // a single server has no certificate
+        String host = onLoopback ? "127.0.0.1" : machines.address(name);
+        return URI.create((certificates && !onLoopback ? "https://" : "http://")
+                + (host.contains(":") ? "[" + host + "]" : host) + ":" + port(name + METRICS) + "/metrics");
     }
 
     /** The address of a storage node. */

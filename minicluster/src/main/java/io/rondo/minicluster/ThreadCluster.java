@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
@@ -12,6 +13,7 @@ import io.rondo.base.security.Secrets;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** A minicluster in this JVM that other processes can reach over TCP, with secrets. */
 public final class ThreadCluster implements AutoCloseable {
@@ -19,6 +21,7 @@ public final class ThreadCluster implements AutoCloseable {
 
     private final Closer closer = new Closer();
     private final Address master;
+    private final MiniCluster cluster;
 
     private ThreadCluster(MiniClusterSettings shape) {
         if (!Address.isLoopback(shape.settings().text(SettingKey.BIND))) {
@@ -31,7 +34,7 @@ public final class ThreadCluster implements AutoCloseable {
         Path directory = shape.data().resolve("secrets/all");
         Secrets.generate(directory, ROLES);
         Secrets secrets = Secrets.load(directory);
-        MiniCluster cluster = closer.add(
+        cluster = closer.add(
                 new MiniCluster(shape, data, Networks.tcp(shape.settings().text(SettingKey.BIND), secrets), true));
         master = cluster.master().orElseThrow();
         Path client = shape.data().resolve("secrets/client");
@@ -50,6 +53,11 @@ public final class ThreadCluster implements AutoCloseable {
     /** The address for the option {@code --cluster}. */
     public String addresses() {
         return master.toString();
+    }
+
+    /** See {@link MiniCluster#monitored}. */
+    public Map<String, List<Monitored>> monitored() {
+        return cluster.monitored();
     }
 
     @Override

@@ -67,6 +67,7 @@ class ArchitectureTest {
                     List.of("org.apache.curator..", "org.apache.zookeeper.."),
                     "io.rondo.coordination.zookeeper"),
             new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.plan.aggregate"),
+            new Confinement("Prometheus", List.of("io.prometheus.."), "io.rondo.command.monitoring"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
             new Confinement("Commons Compress", List.of("org.apache.commons.compress.."), "io.rondo.compression.."),
             new Confinement(

@@ -2,16 +2,19 @@ package io.rondo.web;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.metrics.Monitored;
+import io.rondo.base.metrics.Readings;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Whether the namespace leader has answered lately. Strangers may ask, so their requests cause no work. */
-final class StoreHealth implements AutoCloseable {
+final class StoreHealth implements Monitored, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3 * INTERVAL_SECONDS);
 
@@ -31,6 +34,16 @@ final class StoreHealth implements AutoCloseable {
 
     boolean isGood() {
         return System.nanoTime() - answered < MAX_SILENCE_NANOS;
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return isGood() ? Optional.empty() : Optional.of("The namespace leader does not answer.");
+    }
+
+    @Override
+    public void read(Readings out) {
+        out.flag("rondo_web_store_reachable", "Whether the namespace leader has answered lately.", isGood());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.apache.commons.cli.Options;
 public final class WebCommand extends DaemonCommand {
     public WebCommand() {
         super(
-                "web",
+                DaemonKind.WEB,
                 "Serves pages about jobs, queues, workers, the store and its files until stopped,"
                         + " and the reading operations of WebHDFS under"
                         + " /webhdfs/v1/. Callers show their certificate. On loopback without certificates "
@@ -59,6 +60,7 @@ public final class WebCommand extends DaemonCommand {
             Path file = leave(web.token(), web.address());
             System.out.println("curl -H @" + file + " '" + web.url() + "webhdfs/v1/?op=LISTSTATUS'");
         }
+        monitor(web.monitored());
         return web.url();
     }
 

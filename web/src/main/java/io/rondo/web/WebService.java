@@ -3,6 +3,7 @@ package io.rondo.web;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.AccessControl;
@@ -15,6 +16,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.web.pages.ClusterClients;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A web server with its connections to a cluster, as {@code bin/web} and {@code bin/minicluster} run it. */
 public final class WebService {
@@ -83,5 +85,11 @@ public final class WebService {
     /** The address with the token as its password, if there is one. Whoever knows it can read all jobs and files. */
     public String urlWithToken() {
         return token.isEmpty() ? url() : "http://rondo:" + token + "@" + address() + "/";
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return Stream.concat(Stream.of(health), remote.rpc().monitored().stream())
+                .toList();
     }
 }

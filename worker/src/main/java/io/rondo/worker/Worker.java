@@ -7,6 +7,8 @@ import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.metrics.DiskSpace;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.transfer.BulkNetwork;
@@ -94,6 +96,7 @@ public final class Worker implements AutoCloseable {
     private final Map<AttemptId, RunningAttempt> running = new ConcurrentHashMap<>();
 
     private final TaskSlots slots;
+    private final WorkerMetrics metrics;
     private final KnownJobs jobs = new KnownJobs();
     private final OutputMigrator migrator;
     /** Map outputs that are being copied from workers being drained. */
@@ -118,6 +121,7 @@ public final class Worker implements AutoCloseable {
             ScratchDirectory scratch) {
         this.settings = settings;
         this.scratch = scratch;
+        this.metrics = new WorkerMetrics(settings.slots(), running::size);
         this.slots = new TaskSlots(settings.slots(), threads);
         this.master = new JobMasterClient(masters, rpc);
         this.outputActions = new OutputActionRunner(
@@ -204,6 +208,7 @@ public final class Worker implements AutoCloseable {
                 Work work = pollCall.run(
                         () -> polled.call(WorkerProtocol.POLL, poll, poll.leaving() ? LEAVE_TIMEOUT : TIMEOUT));
                 if (!closed && work.epoch() >= epoch) { // orders of a deposed master are ignored
+                    metrics.masterAnswered();
                     epoch = work.epoch();
                     register = work.register();
                     execute(work);
@@ -273,7 +278,13 @@ public final class Worker implements AutoCloseable {
         if (!closed && running.putIfAbsent(assignment.attempt(), attempt) == null) {
             slots.run(attempt.id(), () -> {
                 if (!attempt.cancelled()) {
-                    reportEnd(run(assignment, attempt, log), log);
+
+                    long begun = System.nanoTime();
+                    Report end = run(assignment, attempt, log);
+                    if (!attempt.cancelled()) {
+                        metrics.ended(end, System.nanoTime() - begun);
+                    }
+                    reportEnd(end, log);
                 }
             });
         }
@@ -287,8 +298,12 @@ public final class Worker implements AutoCloseable {
         if (report.isEnd()) {
             reportEnd(report, log);
             slots.free(report.attempt());
+            metrics.failed();
         } else {
             reports.add(report);
+            if (report instanceof Report.FetchFailed) {
+                metrics.fetchFailed();
+            }
         }
     }
 
@@ -326,6 +341,7 @@ public final class Worker implements AutoCloseable {
     private void cancel(AttemptId id) {
         RunningAttempt attempt = running.remove(id);
         if (attempt != null) {
+            metrics.cancelled();
             attempt.cancel();
             slots.free(id);
             discard(id);
@@ -412,6 +428,11 @@ public final class Worker implements AutoCloseable {
             }
         }
         close();
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return List.of(metrics, new DiskSpace(settings.scratch(), 0));
     }
 
     /** Stops at once: cancels the attempts and deletes map outputs and job files. Idempotent. */

@@ -6,6 +6,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.storage.Storages;
@@ -18,7 +19,7 @@ import org.apache.commons.cli.Options;
 public final class WorkerCommand extends DaemonCommand {
     public WorkerCommand() {
         super(
-                "worker",
+                DaemonKind.WORKER,
                 "Runs a worker until stopped. At SIGTERM it finishes what runs and hands its map outputs over, for"
                         + " rondo.drain-timeout at most.");
     }
@@ -55,6 +56,8 @@ public final class WorkerCommand extends DaemonCommand {
         closer.add(() -> started.leave(timeout));
         closer.add(new SettingsAnnouncer(
                 PeerRole.WORKER, worker.id() + "@" + host(settings), settings, remote.rpc(), remote::addresses));
+        monitor(started.monitored());
+        monitor(remote.rpc().monitored());
         return worker.id();
     }
 }

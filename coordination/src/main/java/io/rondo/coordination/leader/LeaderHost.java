@@ -8,10 +8,12 @@ import io.rondo.base.leader.GroupCommitLoop;
 import io.rondo.base.leader.LoopLimits;
 import io.rondo.base.leader.LoopSpec;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.time.Backoff;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +46,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
     private final ExecutorService effectThreads;
     private final ScheduledExecutorService elections;
     private final Backoff backoff;
+    private final LeaderMetrics metrics;
     private CompletableFuture<Optional<Coordination.LeaderHint>> lookUp =
             CompletableFuture.completedFuture(Optional.empty());
 
@@ -61,6 +65,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         this.spec = spec;
         this.role = spec.role();
         this.limits = limits;
+        this.metrics = new LeaderMetrics(role, this::term);
         this.effectThreads = Executors.newCachedThreadPool(new DaemonThreads(role.label() + "-effect"));
         this.elections = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(role.label() + "-candidacy"));
         this.backoff = new Backoff(spec.clock());
@@ -110,7 +115,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
                         new LoopSpec<>(
                                 role.label(),
                                 spec.cores().apply(term),
-                                term.journal(),
+                                metrics.elected(term),
                                 spec.records(),
                                 spec.clock(),
                                 effect -> serving.thenRun(() -> run(term, effect)),
@@ -249,6 +254,21 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         return RondoException.retryable(
                 ErrorCode.NOT_LEADER,
                 last.map(Coordination.LeaderHint::advertised).orElse(""));
+    }
+
+    /**
+     * The parts that tell of the elections, the journal and the session.
+     *
+     * @param state is read only while this process leads, so that sums over a cluster count it once
+     */
+    public List<Monitored> monitored(Monitored state) {
+        Monitored whileLeading = out -> {
+            if (term().filter(Term::mayDecide).isPresent()) {
+                state.read(out);
+            }
+        };
+        return Stream.concat(Stream.of(metrics, whileLeading), coordination.monitored().stream())
+                .toList();
     }
 
     public Optional<Term> term() {

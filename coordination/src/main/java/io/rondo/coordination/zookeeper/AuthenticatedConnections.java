@@ -1,5 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
+import io.rondo.base.net.StrangerConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SelectionKey;
@@ -84,13 +85,18 @@ public final class AuthenticatedConnections extends NIOServerCnxnFactory {
                     .findFirst()
                     .orElseThrow();
         }
+
         oldest.close(DisconnectReason.CLIENT_CNX_LIMIT);
     }
 
     @Override
     public boolean removeCnxn(NIOServerCnxn connection) {
         remove(connection);
-        return super.removeCnxn(connection);
+        boolean wasOpen = super.removeCnxn(connection);
+        if (wasOpen && connection instanceof AuthenticatedConnection closed && !closed.isAuthenticated()) {
+            StrangerConnections.add();
+        }
+        return wasOpen;
     }
 
     /** Called when a connection is closed or authenticated. */

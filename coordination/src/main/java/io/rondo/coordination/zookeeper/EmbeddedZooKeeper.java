@@ -3,10 +3,12 @@ package io.rondo.coordination.zookeeper;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.metrics.Monitored;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -97,6 +99,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     /** Returns the address for clients. */
     public String connectString() {
         return "127.0.0.1:" + port;
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return supervisor.monitored();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.StateLog;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
@@ -21,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -92,6 +94,7 @@ public final class EnsembleServer implements AutoCloseable {
         private final Optional<Certificates> certificates;
         private final FailStopStorage storage;
         private volatile QuorumPeer running;
+        private volatile ServerCnxnFactory clientPort;
 
         Peer(Path data, byte[] secret, Optional<Certificates> certificates) throws IOException {
             this.certificates = certificates;
@@ -109,6 +112,7 @@ public final class EnsembleServer implements AutoCloseable {
                 @Override
                 public void setCnxnFactory(ServerCnxnFactory connections) {
                     ((AuthenticatedConnections) connections).requireSecret(secret);
+                    clientPort = connections;
                     super.setCnxnFactory(connections);
                 }
 
@@ -139,6 +143,13 @@ public final class EnsembleServer implements AutoCloseable {
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
+        }
+
+        /** ZooKeeper's own method for this takes a lock, which is held while it writes to its disk. */
+        @Override
+        public ZooKeeperServer server() {
+            ServerCnxnFactory port = running instanceof TlsQuorumPeer secure ? secure.clientPort() : clientPort;
+            return port.getZooKeeperServer();
         }
 
         private boolean listens() {
@@ -262,6 +273,11 @@ public final class EnsembleServer implements AutoCloseable {
     /** Returns the address for clients. */
     public String connectString() {
         return place.clients().toString();
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return supervisor.monitored();
     }
 
     @Override

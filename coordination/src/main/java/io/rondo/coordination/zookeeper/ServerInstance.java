@@ -2,6 +2,7 @@ package io.rondo.coordination.zookeeper;
 
 import io.rondo.base.log.StateLog;
 import java.io.IOException;
+import org.apache.zookeeper.server.ZooKeeperServer;
 
 /** One run of a ZooKeeper server. */
 interface ServerInstance extends AutoCloseable {
@@ -12,6 +13,9 @@ interface ServerInstance extends AutoCloseable {
     default StateLog.State state() {
         return StateLog.State.fine("serves alone");
     }
+
+    /** Returns what serves clients; null during an election. Does not block. */
+    ZooKeeperServer server();
 
     @Override
     void close();

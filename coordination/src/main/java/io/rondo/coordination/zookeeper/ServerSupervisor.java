@@ -6,10 +6,13 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.StateLog;
+import io.rondo.base.metrics.DiskSpace;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.time.Backoff;
 import io.rondo.base.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,7 +51,7 @@ final class ServerSupervisor implements AutoCloseable {
     /** When a server that has ended may be restarted, by the clock's nanoseconds. */
     private long next = Clock.SYSTEM.nanos();
 
-    private ServerInstance run;
+    private volatile ServerInstance run;
 
     private ServerSupervisor(Path data, Supplier<ServerInstance> starter) {
         this.data = data;
@@ -125,6 +128,10 @@ final class ServerSupervisor implements AutoCloseable {
             LOG.debug("the free space of {} is not known", data, e);
             return Long.MAX_VALUE; // assume enough: the server itself notices a full disk
         }
+    }
+
+    List<Monitored> monitored() {
+        return List.of(new ZooKeeperMetrics(() -> run), new DiskSpace(data, FULL_BYTES));
     }
 
     @Override

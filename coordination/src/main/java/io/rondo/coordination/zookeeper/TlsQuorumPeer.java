@@ -60,6 +60,7 @@ final class TlsQuorumPeer extends QuorumPeer {
     private final ConnectionLimits clients = new ConnectionLimits(MAX_CONNECTIONS, Clock.SYSTEM);
     private final ConnectionLimits followers = new ConnectionLimits(MAX_SERVER_CONNECTIONS, Clock.SYSTEM);
     private final ConnectionLimits voters = new ConnectionLimits(MAX_SERVER_CONNECTIONS, Clock.SYSTEM);
+    private volatile ServerCnxnFactory clientPort;
 
     TlsQuorumPeer(FileTxnSnapLog storage, Certificates certificates, Credential credential) throws SaslException {
         this.storage = storage;
@@ -97,7 +98,12 @@ final class TlsQuorumPeer extends QuorumPeer {
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of ZooKeeper keeps its listener elsewhere", e);
         }
+        clientPort = connections;
         super.setSecureCnxnFactory(connections);
+    }
+
+    ServerCnxnFactory clientPort() {
+        return clientPort;
     }
 
     /** Does each handshake of the election port on a thread of its own. */

@@ -7,6 +7,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Secrets;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class ZooKeeperCommand extends DaemonCommand {
     public ZooKeeperCommand() {
         super(
-                "zookeeper",
+                DaemonKind.ZOOKEEPER,
                 "Runs a ZooKeeper server until stopped: one on loopback, for clusters on one machine, or one of an ensemble.");
     }
 
@@ -48,9 +49,10 @@ public final class ZooKeeperCommand extends DaemonCommand {
                                 + "--ensemble HOST:2888:3888 --number 1.",
                         null);
             }
-            return parts.add(EmbeddedZooKeeper.start(
-                            directory(line, "data"), number(line, "port", 0, 0, 65_535), secret))
-                    .connectString();
+            EmbeddedZooKeeper server = parts.add(
+                    EmbeddedZooKeeper.start(directory(line, "data"), number(line, "port", 0, 0, 65_535), secret));
+            monitor(server.monitored());
+            return server.connectString();
         }
         List<String> servers = List.of(line.getOptionValue("ensemble").split(",", -1));
         if (!line.hasOption("number") || !line.hasOption("port")) {
@@ -65,8 +67,9 @@ public final class ZooKeeperCommand extends DaemonCommand {
             Secrets.requireLoopback(clients.host());
             Secrets.requireLoopback(servers.get(place.number() - 1).split(":")[0]);
         }
-        return parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls))
-                .connectString();
+        EnsembleServer server = parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls));
+        monitor(server.monitored());
+        return server.connectString();
     }
 
     /**

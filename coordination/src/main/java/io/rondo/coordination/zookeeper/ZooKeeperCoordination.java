@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.log.Outage;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Coordination;
@@ -12,6 +13,7 @@ import io.rondo.coordination.Membership;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.StoredSnapshot;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
@@ -203,6 +205,11 @@ public final class ZooKeeperCoordination implements Coordination {
                     "The cell " + cell + " cannot be removed: " + e,
                     e);
         }
+    }
+
+    @Override
+    public List<Monitored> monitored() {
+        return List.of(new SessionMetrics(session));
     }
 
     @Override

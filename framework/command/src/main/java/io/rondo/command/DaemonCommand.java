@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +26,12 @@ public abstract class DaemonCommand extends Command {
 
     private final String daemon;
 
-    protected DaemonCommand(String name, String purpose) {
-        super(name, "", purpose);
-        this.daemon = name;
+    private final DaemonMonitoring monitoring;
+
+    protected DaemonCommand(DaemonKind kind, String purpose) {
+        super(kind.label(), "", purpose);
+        this.daemon = kind.label();
+        this.monitoring = new DaemonMonitoring(kind);
     }
 
     @Override
@@ -34,7 +39,22 @@ public abstract class DaemonCommand extends Command {
         Options options = new Options();
         options.addOption(SettingOptions.option());
         options.addOption(option("port", "PORT", "the port to listen on; a free one if not given"));
+        options.addOption(metricsOption());
         return options;
+    }
+
+    protected final Option metricsOption() {
+        return monitoring.option();
+    }
+
+    /** Adds parts to {@code /metrics} and {@code /health}; for {@link #serve}. */
+    protected final void monitor(List<Monitored> parts) {
+        monitoring.add(parts);
+    }
+
+    /** The same for one of several daemons in this process. */
+    protected final void monitor(String daemon, List<Monitored> parts) {
+        monitoring.add(daemon, parts);
     }
 
     /** The settings on the command line. */
@@ -55,7 +75,9 @@ public abstract class DaemonCommand extends Command {
         closer.add(ProcessLog.openForDaemon(daemon, settings.text(SettingKey.LOG_LEVEL), logs));
         String address;
         try {
+            monitoring.start(line, settings, closer);
             address = serve(line, settings, closer);
+            monitoring.ready(closer);
         } catch (RuntimeException e) {
             if (logs.isPresent()) { // standard error gets the message anyway
                 LOG.error("bin/{} cannot start: {}", daemon, e.getMessage());
@@ -81,6 +103,7 @@ public abstract class DaemonCommand extends Command {
                 new JsonObject()
                         .with("state", "READY")
                         .with("address", address)
+                        .with("metrics", monitoring.metricsUrl())
                         .with("pid", ProcessHandle.current().pid())));
         stopped.await();
         return ExitCode.SUCCEEDED;

@@ -6,6 +6,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import io.rondo.command.SettingOptions;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
@@ -14,7 +15,9 @@ import io.rondo.minicluster.ThreadCluster;
 import io.rondo.web.WebService;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -24,7 +27,7 @@ final class MiniClusterCommand extends DaemonCommand {
     private static final int MAX_ZOOKEEPERS = 7;
 
     MiniClusterCommand() {
-        super("minicluster", "Runs a whole cluster on this machine until stopped with Ctrl-C.");
+        super(DaemonKind.MINICLUSTER, "Runs a whole cluster on this machine until stopped with Ctrl-C.");
     }
 
     public static void main(String[] args) {
@@ -35,6 +38,7 @@ final class MiniClusterCommand extends DaemonCommand {
     protected Options options() {
         Options options = new Options();
         options.addOption(SettingOptions.option());
+        options.addOption(metricsOption());
         options.addOption(
                 option(
                         "data",
@@ -96,9 +100,15 @@ final class MiniClusterCommand extends DaemonCommand {
                         "Bundles for other people: bin/secrets --authority " + cluster.authority() + " user NAME");
             }
             cluster.processes().forEach((name, process) -> System.out.println(name + " pid " + process.pid()));
+            new TreeMap<>(cluster.processes()).forEach((name, process) -> {
+                System.out.println("Metrics of " + name + " at " + cluster.metrics(name));
+                monitor(name, List.of(new DaemonProcessHealth(process)));
+            });
             addresses = cluster.addresses();
         } else {
-            addresses = closer.add(ThreadCluster.start(shape)).addresses();
+            ThreadCluster cluster = closer.add(ThreadCluster.start(shape));
+            cluster.monitored().forEach(this::monitor);
+            addresses = cluster.addresses();
         }
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());

@@ -20,9 +20,12 @@ import java.util.concurrent.locks.LockSupport;
  * ones are replaced. Prints a line when each port has had them all, and ends with its standard input or after five
  * minutes.
  */
-final class Flood {
+public final class Flood {
     private static final int CONNECTIONS = 2_000;
     private static final Duration MAX_TIME = Duration.ofMinutes(5);
+    /** Connections between two pauses. On a busy machine each pause takes much longer than it should. */
+    private static final int BURST = Integer.getInteger("rondo.flood-burst", 1);
+
     /** The header of a long TLS record. */
     private static final byte[] RECORD = {0x16, 3, 1, 0x3f, 0};
 
@@ -67,7 +70,9 @@ final class Flood {
                     }
                     sockets[i] = null;
                 }
-                LockSupport.parkNanos(2_000_000); // the stranger shares its processors with the cluster
+                if (i % BURST == 0) {
+                    LockSupport.parkNanos(2_000_000L * BURST); // the stranger shares its processors with the cluster
+                }
             }
             if (round == 0) {
                 full.countDown();

@@ -325,6 +325,7 @@ final class SecureCluster implements AutoCloseable {
     Map<String, Address> ports() throws IOException {
         Properties assigned = new Properties();
         assigned.load(new StringReader(Files.readString(directory.resolve("cluster/ports.properties"))));
+        assigned.keySet().removeIf(name -> name.toString().endsWith("-metrics")); // these answer strangers too
         Map<String, Address> ports = new TreeMap<>(Map.of("web", web, "shuffle", shufflePort()));
         dataPorts().forEach(port -> ports.put("data-" + port, port));
         for (String name : assigned.stringPropertyNames()) {

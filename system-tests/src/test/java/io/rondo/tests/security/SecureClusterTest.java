@@ -163,6 +163,22 @@ class SecureClusterTest {
     }
 
     @Test
+    void anybodyGetsTheHealthOfDaemonsAndOnlyPeopleTheirMetrics() throws Exception {
+        Optional<CertifiedKey> ann = RawTls.key(cluster.bundle("ann").resolve("client.pem"));
+        Optional<CertifiedKey> worker = RawTls.key(cluster.bundle("worker").resolve("worker.pem"));
+        for (String daemon : List.of("zookeeper-0", "storage-0", "master-0")) {
+            Address port = Address.parse(cluster.daemons.metrics(daemon).getAuthority());
+            until(
+                    daemon + " is healthy",
+                    () -> RawTls.get(port, Optional.empty(), "/health").endsWith("yes\n"));
+            assertTrue(RawTls.get(port, Optional.empty(), "/metrics").startsWith("HTTP/1.1 403"), daemon);
+            assertTrue(RawTls.get(port, worker, "/metrics").startsWith("HTTP/1.1 403"), daemon);
+            assertTrue(
+                    RawTls.get(port, ann, "/metrics").contains("rondo_certificate_expiry_timestamp_seconds{"), daemon);
+        }
+    }
+
+    @Test
     void whatAnnStoresIsClosedToEve() throws Exception {
         cluster.store("eve").mkdirs(StorePath.TEMPORARY_DIRECTORY);
         try (Rondo ann = Rondo.connect(

@@ -8,6 +8,7 @@ import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
@@ -47,6 +48,7 @@ public final class NamespaceServer implements AutoCloseable {
 
     private final NamespaceExecutor work = new NamespaceExecutor();
     private final RingLog ringLog = new RingLog();
+    private final NamespaceMetrics metrics = new NamespaceMetrics();
     private final Coordination coordination;
     private final NamespaceSettings settings;
     private final SnapshotReferences references;
@@ -74,11 +76,15 @@ public final class NamespaceServer implements AutoCloseable {
         if (now == null) {
             return CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, ""));
         }
+        long begun = System.nanoTime();
         CompletionStage<Object> answer = SnapshotReferences.concern(request)
                 ? CompletableFuture.supplyAsync(references::read, BLOCKING)
                         .thenCompose(now::submit)
                         .thenCompose(referenced -> now.submit(new NamespaceCommand.ClientRequest(request), gone))
                 : now.submit(new NamespaceCommand.ClientRequest(request), gone);
+        if (leads()) {
+            answer.whenComplete((reply, failure) -> metrics.answered(request, begun));
+        }
         return answer.thenCompose(reply -> finish(reply, now, gone))
                 .thenApply(NamespaceReply.class::cast)
                 .exceptionally(NamespaceServer::explain);
@@ -163,6 +169,14 @@ public final class NamespaceServer implements AutoCloseable {
     /** Whether this process leads and has recovered. */
     public boolean leads() {
         return host != null && host.term().isPresent();
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return host.monitored(out -> metrics.read(
+                request ->
+                        host.submit(new NamespaceCommand.ClientRequest(request)).join(),
+                out));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.HostLoad;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.StateLog;
+import io.rondo.base.metrics.LastContact;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.node.chunks.ChunkStore;
@@ -51,6 +52,7 @@ final class NodeReporter implements AutoCloseable {
     private final SlotTableRefresher tables;
     private final Repairer repairer;
     private final Runnable allFailed;
+    private final LastContact leader = new LastContact();
     private final String proposedCluster = UUID.randomUUID().toString();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("node-report"));
@@ -81,6 +83,10 @@ final class NodeReporter implements AutoCloseable {
         this.tables = tables;
         this.repairer = repairer;
         this.allFailed = allFailed;
+    }
+
+    LastContact leader() {
+        return leader;
     }
 
     void start() {
@@ -155,6 +161,7 @@ final class NodeReporter implements AutoCloseable {
             if (!lastRefusal.isEmpty()) {
                 LOG.warn("The namespace leader accepts this node again");
             }
+            leader.answered();
             lastRefusal = "";
             if (execution.isDone()) {
                 execution = CompletableFuture.runAsync(() -> execute(answer), deletions);

@@ -10,6 +10,7 @@ import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import io.rondo.command.ExitCode;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
@@ -22,7 +23,7 @@ import org.apache.commons.cli.Options;
 /** {@code bin/storage}: runs a storage node, which is also a candidate for namespace leader. */
 public final class StorageCommand extends DaemonCommand {
     public StorageCommand() {
-        super("storage", "Runs a storage node until stopped.");
+        super(DaemonKind.STORAGE, "Runs a storage node until stopped.");
     }
 
     public static void main(String[] args) {
@@ -68,6 +69,8 @@ public final class StorageCommand extends DaemonCommand {
                 settings,
                 rpc,
                 () -> ClusterDescription.masters(coordination)));
+        monitor(node.monitored());
+        monitor(rpc.monitored());
         return node.address().toString();
     }
 }

@@ -4,6 +4,8 @@ import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.metrics.DiskSpace;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServer;
@@ -38,6 +40,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,6 +51,7 @@ public final class StorageNode implements AutoCloseable {
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
     private final Closer parts = new Closer();
+    private final List<Monitored> monitored = new ArrayList<>();
     private final String id;
     private final Address address;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -86,13 +90,14 @@ public final class StorageNode implements AutoCloseable {
                     scrubber.suspect(chunk);
                     repair();
                 });
+        ChunkTraffic traffic = new ChunkTraffic(chunkService);
         ChunkTokenKeys tokenKeys = new ChunkTokenKeys(Clock.SYSTEM);
         NamespaceClient keySource = new NamespaceClient(
                 () -> ClusterDescription.servers(coordination), rpc, KEY_TIMEOUT, UserIdentity.ofProcess());
         BulkServer bulkServer = parts.add(bulk.serve(
                 new Address(settings.bind().host(), dataPort),
                 new ChunkAccess(
-                        chunkService,
+                        traffic,
                         store::has,
                         access,
                         tokenKeys,
@@ -170,6 +175,9 @@ public final class StorageNode implements AutoCloseable {
                 () -> ClusterDescription.of(coordination).namespaceLeader().equals(address.toString()),
                 Clock.SYSTEM,
                 settings.trash()));
+        monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader())));
+        monitored.addAll(namespace.monitored());
+        settings.data().forEach(directory -> monitored.add(new DiskSpace(directory, settings.diskReserve())));
         reporter.start();
         trash.start();
         scrubber.start();
@@ -235,6 +243,11 @@ public final class StorageNode implements AutoCloseable {
 
     public String id() {
         return id;
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return List.copyOf(monitored);
     }
 
     @Override

@@ -110,6 +110,9 @@ public final class ConnectionLimits implements AutoCloseable {
             Connection known = pool.byRemote.get(remote);
             if (known != null && known.socket().equals(socket)) {
                 pool.remove(remote);
+                if (pool == unauthenticated) {
+                    StrangerConnections.add();
+                }
                 if (needsCertificate && pool.equals(unauthenticated)) {
                     RefusalLog.refused(remote, "Its connection ended before it had shown a valid certificate.");
                 }
@@ -151,6 +154,8 @@ public final class ConnectionLimits implements AutoCloseable {
 
     private static void end(Connection connection, String why) {
         RefusalLog.refused(connection.remote(), why);
+        StrangerConnections.add();
+
         closeSocket(connection);
     }
 

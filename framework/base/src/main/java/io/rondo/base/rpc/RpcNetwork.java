@@ -1,5 +1,7 @@
 package io.rondo.base.rpc;
 
+import io.rondo.base.metrics.Monitored;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,4 +21,9 @@ public interface RpcNetwork extends AutoCloseable {
 
     @Override
     void close();
+
+    /** What this network measures, such as the clocks of its peers. */
+    default List<Monitored> monitored() {
+        return List.of();
+    }
 }

@@ -8,6 +8,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.RpcFailures;
@@ -479,6 +480,11 @@ public final class JobMaster implements AutoCloseable {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RondoException known ? known : e;
         }
+    }
+
+    /** The parts that tell its metrics and health. */
+    public List<Monitored> monitored() {
+        return host.monitored(new JobMetrics(host::submit));
     }
 
     @Override

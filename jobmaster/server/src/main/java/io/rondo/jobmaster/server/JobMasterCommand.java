@@ -10,6 +10,7 @@ import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
+import io.rondo.command.DaemonKind;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
@@ -29,7 +30,7 @@ public final class JobMasterCommand extends DaemonCommand {
     private static final Duration WAIT_FOR_STORAGE = Duration.ofSeconds(60);
 
     public JobMasterCommand() {
-        super("jobmaster", "Runs a jobmaster, leading or standing by, until stopped.");
+        super(DaemonKind.JOBMASTER, "Runs a jobmaster, leading or standing by, until stopped.");
     }
 
     public static void main(String[] args) {
@@ -71,6 +72,8 @@ public final class JobMasterCommand extends DaemonCommand {
                 settings,
                 rpc,
                 () -> ClusterDescription.masters(coordination)));
+        monitor(master.monitored());
+        monitor(rpc.monitored());
         return master.address().toString();
     }
 }

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A cluster of processes with three ZooKeeper servers, each process in its own network, so that it can be killed,
@@ -50,7 +51,8 @@ final class MachineRoom implements AutoCloseable {
     /** A connection to ZooKeeper that no fault affects. */
     final Coordination witness;
 
-    private MachineRoom(Path directory, Settings settings, Optional<NetworkNamespaces> namespaces) {
+    private MachineRoom(
+            Path directory, Settings settings, Optional<NetworkNamespaces> namespaces, UnaryOperator<Machines> change) {
         this.namespaces = namespaces;
         System.out.println(
                 namespaces.isPresent()
@@ -58,16 +60,21 @@ final class MachineRoom implements AutoCloseable {
                         : "there are no network namespaces here: processes are stopped in place of cutting them off");
         cluster = ProcessCluster.start(
                 new MiniClusterSettings(directory, false, MASTERS, NODES, WORKERS, settings).withZooKeepers(ZOOKEEPERS),
-                new QuickStarting(namespaces.map(Machines.class::cast).orElse(Machines.here("127.0.0.1"))));
+                new QuickStarting(
+                        change.apply(namespaces.map(Machines.class::cast).orElse(Machines.here("127.0.0.1")))));
         remote = RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings);
         jobs = JobClient.connect(remote.addresses(), remote.rpc());
         witness = ZooKeeperCoordination.connect(cluster.zooKeeperSettings(WITNESS_SESSION));
     }
 
     static MachineRoom open(Path directory, Settings settings) {
+        return open(directory, settings, machines -> machines);
+    }
+
+    static MachineRoom open(Path directory, Settings settings, UnaryOperator<Machines> change) {
         Optional<NetworkNamespaces> namespaces = NetworkNamespaces.make();
         try {
-            return new MachineRoom(directory, settings, namespaces);
+            return new MachineRoom(directory, settings, namespaces, change);
         } catch (RuntimeException e) {
             namespaces.ifPresent(NetworkNamespaces::close);
             throw e;
@@ -76,6 +83,11 @@ final class MachineRoom implements AutoCloseable {
 
     ProcessCluster cluster() {
         return cluster;
+    }
+
+    /** Wraps a command so that it runs in a network of its own. */
+    List<String> command(String name, List<String> words) {
+        return namespaces.orElseThrow().command(name, words);
     }
 
     /** Whether single links can be cut, also in one direction. */

@@ -1,5 +1,6 @@
 package io.rondo.dfs.node.repair;
 
+import io.rondo.base.metrics.Readings;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.node.chunks.ChunkStore;
@@ -8,6 +9,7 @@ import io.rondo.dfs.protocol.ChunkRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,6 +22,8 @@ final class ChunkCopier {
     private final PeerNodes peers;
     private final ChunkStore store;
     private final Throttle throttle;
+    private final LongAdder chunks = new LongAdder();
+    private final LongAdder bytes = new LongAdder();
 
     ChunkCopier(PeerNodes peers, ChunkStore store, Throttle throttle) {
         this.peers = peers;
@@ -51,10 +55,17 @@ final class ChunkCopier {
             }
             sink.finish();
             done = true;
+            chunks.increment();
+            bytes.add(expected.length());
         } finally {
             if (!done) {
                 sink.abort();
             }
         }
+    }
+
+    void read(Readings out) {
+        out.counter("rondo_repair_chunks_total", "Replicas copied from other nodes.", chunks.sum());
+        out.counter("rondo_repair_bytes_total", "Bytes copied from other nodes.", bytes.sum());
     }
 }

@@ -2,6 +2,8 @@ package io.rondo.dfs.node.repair;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.metrics.Monitored;
+import io.rondo.base.metrics.Readings;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.node.chunks.ChunkStore;
 import io.rondo.dfs.node.orders.DeleteOrderExecutor;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * former owners of its slots, fetches missing ones, and deletes chunks of other slots once enough owners have them. The
  * same rule repairs damaged replicas, writes that reached too few nodes, and slots with new owners.
  */
-public final class Repairer implements AutoCloseable {
+public final class Repairer implements Monitored, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Repairer.class);
     private static final long RETRY_MILLIS = 500;
     private static final int MAX_MISPLACED_SLOTS = 2_000;
@@ -295,6 +297,12 @@ public final class Repairer implements AutoCloseable {
         if (table.get().ownersVersion() != now.ownersVersion()) {
             throw new IOException("the slots have new owners");
         }
+    }
+
+    @Override
+    public void read(Readings out) {
+        out.gauge("rondo_chunks_missing", "Replicas that this node should have, and has yet to copy.", missing);
+        copier.read(out);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.grpc.stub.StreamObserver;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.metrics.Monitored;
 import io.rondo.base.net.Authentication;
 import io.rondo.base.net.EventLoops;
 import io.rondo.base.net.Tls;
@@ -27,6 +28,7 @@ import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.WireException;
 import java.time.Duration;
@@ -84,6 +86,8 @@ public final class GrpcNetwork implements RpcNetwork {
     private final FeatureLevels supported;
     private final Map<Address, Connection> connections = new ConcurrentHashMap<>();
     private final EventLoops loops = new EventLoops();
+    private final ClockOffsets clocks = new ClockOffsets(Clock.SYSTEM);
+    private final boolean daemon;
 
     /** @param usedNanos time of the last call */
     private record Connection(ManagedChannel channel, long usedNanos, Optional<Certificates.Version> bundle) {}
@@ -95,6 +99,7 @@ public final class GrpcNetwork implements RpcNetwork {
     /** @param serverKeepAlive silence after which a server pings its peer */
     GrpcNetwork(PeerRole role, Secrets secrets, Duration serverKeepAlive, FeatureLevels supported) {
         this.supported = supported;
+        this.daemon = !role.isClientOrTask();
         this.authentication = new Authentication(role, secrets);
         this.tls = authentication.certificates().map(certificates -> Tls.client(certificates, Tls.Use.RPC));
         this.serverKeepAlive = serverKeepAlive;
@@ -108,6 +113,11 @@ public final class GrpcNetwork implements RpcNetwork {
     @Override
     public Optional<Principal> principal() {
         return authentication.certificates().map(Certificates::principal);
+    }
+
+    @Override
+    public List<Monitored> monitored() {
+        return List.of(clocks);
     }
 
     @Override
@@ -144,7 +154,13 @@ public final class GrpcNetwork implements RpcNetwork {
                 // Reconnect at once: callers already pause between their retries.
                 shared.resetConnectBackoff();
             }
-            AtomicReference<Metadata> trailers = new AtomicReference<>();
+            AtomicReference<Metadata> trailers = new AtomicReference<>(new Metadata());
+            if (daemon && clocks.isDue(peer)) {
+                headers.put(Marshalling.TIMES, "");
+                long sent = Clock.SYSTEM.nanos();
+                reply.whenComplete((answer, failure) ->
+                        clocks.answered(peer, sent, trailers.get().get(Marshalling.TIMES)));
+            }
             Channel channel = ClientInterceptors.intercept(
                     shared,
                     MetadataUtils.newAttachHeadersInterceptor(headers),

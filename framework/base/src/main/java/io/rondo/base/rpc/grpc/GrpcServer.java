@@ -193,7 +193,8 @@ final class GrpcServer implements RpcServer {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> plain, Metadata headers, ServerCallHandler<Q, A> next) {
-            ServerCall<Q, A> call = new WithLevels<>(plain, supported);
+            ServerCall<Q, A> call = new WithLevels<>(
+                    headers.containsKey(Marshalling.TIMES) ? new WithTimes<>(plain) : plain, supported);
             try {
                 FeatureLevels levels = FeatureLevels.parse(headers.get(Marshalling.LEVELS));
                 supported.requireCommon(levels);
@@ -237,6 +238,21 @@ final class GrpcServer implements RpcServer {
         @Override
         public void close(Status status, Metadata trailers) {
             trailers.put(Marshalling.LEVELS, supported.announced());
+            super.close(status, trailers);
+        }
+    }
+
+    /** Adds to a reply what the caller needs to compare the clocks. */
+    private static final class WithTimes<Q, A> extends SimpleForwardingServerCall<Q, A> {
+        private final long arrived = Clock.SYSTEM.millis();
+
+        WithTimes(ServerCall<Q, A> call) {
+            super(call);
+        }
+
+        @Override
+        public void close(Status status, Metadata trailers) {
+            trailers.put(Marshalling.TIMES, ClockOffsets.times(arrived, Clock.SYSTEM.millis()));
             super.close(status, trailers);
         }
     }

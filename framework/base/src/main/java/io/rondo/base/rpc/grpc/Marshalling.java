@@ -28,6 +28,9 @@ final class Marshalling {
     /** The sender's feature levels; part of each request and reply. */
     static final Metadata.Key<String> LEVELS = key("rondo-levels");
 
+    /** Empty in a request, which so asks for the times of {@link ClockOffsets} in its reply. */
+    static final Metadata.Key<String> TIMES = key("rondo-times");
+
     private static final Metadata.Key<String> KIND = key("rondo-kind");
     private static final Metadata.Key<String> CODE = key("rondo-code");
     private static final Metadata.Key<byte[]> MESSAGE =

@@ -61,6 +61,9 @@ public sealed interface JobCommand {
     /** Asks for the files that unfinished jobs refer to, as a {@link Needed}. */
     record AskNeeded() implements JobCommand {}
 
+    /** Asks for {@link JobCounts}. */
+    record Count() implements JobCommand {}
+
     /** URIs of job files, programs, libraries and side files. */
     record Needed(Set<String> files) {}
 

@@ -22,8 +22,10 @@ import io.rondo.jobmaster.server.core.JobRecord.JobSubmitted;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -49,6 +51,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final PollWakeups wakeups = new PollWakeups(state, workers);
     /** Jobs that have ended since the last commit. */
     private final List<String> ended = new ArrayList<>();
+
+    private final Map<JobState, Long> endedInTerm = new EnumMap<>(JobState.class);
 
     public JobCore(long epoch, int maxAttempts, long workerTimeoutMillis, int keepJobs) {
         this(
@@ -104,6 +108,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                 .on(
                         JobCommand.AskFinished.class,
                         (ask, now) -> CommandResult.reply(queries.finished(queries.job(ask.job()))))
+                .on(JobCommand.Count.class, (ask, now) -> CommandResult.reply(JobCounts.of(state, endedInTerm)))
                 .on(JobCommand.AskNeeded.class, (ask, now) -> CommandResult.reply(queries.needed()))
                 .on(JobCommand.AskStoreJob.class, (ask, now) -> CommandResult.reply(queries.storeJob(ask)))
                 // from clients
@@ -320,6 +325,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     public void commit() {
         state.commit();
         for (String job : ended) {
+            Optional.ofNullable(state.job(job)).ifPresent(over -> endedInTerm.merge(over.state(), 1L, Long::sum));
             polls.forget(job);
             live.forget(job);
             stragglers.forget(job);
@@ -351,6 +357,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
 
     @Override
     public List<JobEffect> resume(long now) {
+        endedInTerm.clear(); // an earlier leader has counted what was recovered
+
         List<JobEffect> effects = new ArrayList<>();
         for (Job job : state.active()) {
             effects.addAll(JobLifecycle.storeWork(job, job.state()));

@@ -1,0 +1,31 @@
+package io.rondo.dfs.node;
+
+import io.rondo.base.metrics.LastContact;
+import io.rondo.base.metrics.Monitored;
+import io.rondo.base.metrics.Readings;
+import io.rondo.dfs.node.chunks.ChunkStore;
+import java.util.Optional;
+
+/** The chunks of a storage node, and its health. A node whose disk is full is healthy: it still serves and deletes. */
+record NodeMetrics(ChunkStore store, LastContact leader) implements Monitored {
+    @Override
+    public void read(Readings out) {
+        out.gauge("rondo_chunks", "Replicas on this node.", store.chunks());
+        out.gauge("rondo_chunk_stored_bytes", "Size of the replicas on this node.", store.bytes());
+        out.gauge("rondo_chunks_damaged", "Replicas in quarantine.", store.damaged());
+        out.gauge(
+                "rondo_volumes_healthy_ratio",
+                "Share of this node's volumes that have not failed.",
+                store.healthyShare());
+    }
+
+    @Override
+    public Optional<String> problem() {
+        if (!store.takesChunks()) {
+            return Optional.of("All volumes have failed.");
+        }
+        return leader.isRecent()
+                ? Optional.empty()
+                : Optional.of("No namespace leader has accepted a report of this node lately.");
+    }
+}
