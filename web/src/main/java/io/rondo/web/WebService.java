@@ -11,6 +11,7 @@ import io.rondo.base.time.Clock;
 import io.rondo.command.DaemonCommand;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.protocol.UserIdentity;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.web.pages.ClusterClients;
@@ -59,6 +60,8 @@ public final class WebService {
                     new NamespaceClient(remote.addresses(), remote.rpc(), TIMEOUT));
             server = closer.add(WebServer.start(bind, host, token, own, health::isGood));
         }
+        closer.add(new SettingsAnnouncer(
+                PeerRole.WEB, server.address().toString(), settings, remote.rpc(), remote::addresses));
     }
 
     private ClusterClients clientsOf(String person) {
