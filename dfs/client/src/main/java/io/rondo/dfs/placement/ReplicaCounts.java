@@ -23,6 +23,13 @@ final class ReplicaCounts {
         }
     }
 
+    /** Counts another file on the same table, without adding up the nodes' shares again. */
+    ReplicaCounts(ReplicaCounts other) {
+        this.table = other.table;
+        this.perChunk = other.perChunk;
+        this.replicas = new int[perChunk.length];
+    }
+
     SlotTable table() {
         return table;
     }

@@ -1,11 +1,9 @@
 package io.rondo.dfs.placement;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Chooses the slots of one file's chunks, one after another, so that each node gets its share of the file. Neighbouring
@@ -51,6 +49,12 @@ public final class SlotChooser {
         before.forEach(this::take);
     }
 
+    /** For one of many new files on a table whose shares are known. */
+    SlotChooser(int start, ReplicaCounts shares) {
+        this.start = start;
+        this.counts = new ReplicaCounts(shares);
+    }
+
     /** The slot for the next chunk. Returns the same until {@link #take} is called. */
     public int next(SlotTable table) {
         if (taken.isEmpty()) {
@@ -64,19 +68,22 @@ public final class SlotChooser {
                 }
             });
         }
-        int[] candidates = IntStream.range(start, start + SlotTable.SLOTS)
-                .map(slot -> slot % SlotTable.SLOTS)
-                .filter(slot -> !used.get(slot))
-                .limit(candidateCount())
-                .toArray();
-        double[] scores = Arrays.stream(candidates).mapToDouble(counts::score).toArray();
-        double limit =
-                Arrays.stream(scores).min().orElseThrow() + TOLERANCE + FIRST_CHUNK_TOLERANCE / (counts.chunks() + 1);
-        return IntStream.range(0, candidates.length)
-                .filter(i -> scores[i] <= limit)
-                .map(i -> candidates[i])
-                .findFirst()
-                .orElseThrow();
+        int[] candidates = new int[Math.min(candidateCount(), SlotTable.SLOTS - used.cardinality())];
+        double[] scores = new double[candidates.length];
+        double best = Double.POSITIVE_INFINITY;
+        for (int slot = start, found = 0; found < candidates.length; slot = (slot + 1) % SlotTable.SLOTS) {
+            if (!used.get(slot)) {
+                candidates[found] = slot;
+                scores[found] = counts.score(slot);
+                best = Math.min(best, scores[found++]);
+            }
+        }
+        double limit = best + TOLERANCE + FIRST_CHUNK_TOLERANCE / (counts.chunks() + 1);
+        int first = 0;
+        while (scores[first] > limit) {
+            first++;
+        }
+        return candidates[first];
     }
 
     private int candidateCount() {

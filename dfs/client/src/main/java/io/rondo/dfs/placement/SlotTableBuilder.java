@@ -1,6 +1,9 @@
 package io.rondo.dfs.placement;
 
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The places of all slots while a table is planned. Nodes are given by index; -1 is a free place. */
 final class SlotTableBuilder {
@@ -29,6 +32,9 @@ final class SlotTableBuilder {
     private final double[] perSlot;
     /** The number of places that a node should have up to the present slot, minus the number it has. */
     private final double[] deficit;
+
+    /** By rack: slots that were found to have no owner to spare from outside of it, and have not changed since. */
+    private final Map<Integer, BitSet> exhausted = new HashMap<>();
 
     /** @param rows the places that are kept: {@code replicas} for each slot, -1 if free */
     SlotTableBuilder(List<NodeInfo> nodes, int replicas, int[] rows) {
@@ -196,12 +202,20 @@ final class SlotTableBuilder {
             room[before]++;
         }
         rows[slot * replicas + place] = node;
+        changed(slot);
         room[node]--;
     }
 
     private void clear(int slot, int place) {
         room[node(slot, place)]++;
         rows[slot * replicas + place] = -1;
+        changed(slot);
+    }
+
+    private void changed(int slot) {
+        if (!exhausted.isEmpty()) {
+            exhausted.values().forEach(slots -> slots.clear(slot));
+        }
     }
 
     boolean has(int slot, int node) {
@@ -252,8 +266,45 @@ final class SlotTableBuilder {
     }
 
     private boolean exchange(int slot, int place) {
-        for (int i = 1; i < SlotTable.SLOTS; i++) {
-            int other = (slot + i) % SlotTable.SLOTS;
+        return exchange(slot, place, slot + 1, SlotTable.SLOTS) || exchange(slot, place, 0, slot);
+    }
+
+    /** The rack of all nodes with room, if the place needs a node of another one; else -1. */
+    private int crowdedRack(int slot, int place) {
+        int rack = -1;
+        for (int node = 0; spreadRacks && node < room.length; node++) {
+            if (room[node] > 0) {
+                if (!isOneRack(slot, place, node)) {
+                    return -1;
+                }
+                rack = racks[node];
+            }
+        }
+        return rack;
+    }
+
+    /** Whether a slot can give away an owner from outside a rack for one within it, and still be in two racks. */
+    private boolean canSpare(int slot, int rack) {
+        int outside = 0;
+        int free = 0;
+        for (int place = 0; place < replicas; place++) {
+            if (node(slot, place) < 0) {
+                free++;
+            } else if (racks[node(slot, place)] != rack) {
+                outside++;
+            }
+        }
+        return outside > 0 && outside + free > 1;
+    }
+
+    /** If one rack has most of the weight, thousands of places search in vain. So slots that cannot help are looked at once. */
+    private boolean exchange(int slot, int place, int from, int to) {
+        int rack = crowdedRack(slot, place);
+        BitSet skipped = rack < 0 ? new BitSet() : exhausted.computeIfAbsent(rack, absent -> new BitSet());
+        for (int other = skipped.nextClearBit(from); other < to; other = skipped.nextClearBit(other + 1)) {
+            if (rack >= 0 && !canSpare(other, rack)) {
+                skipped.set(other);
+            }
             for (int there = 0; there < replicas; there++) {
                 int incoming = node(other, there);
                 if (incoming >= 0 && fits(slot, place, incoming)) {

@@ -191,7 +191,12 @@ class SlotChooserTest {
         for (int length : new int[] {2, 5, 8}) {
             ReplicaCounts all = new ReplicaCounts(table);
             for (int start = 0; start < SlotTable.SLOTS; start += 2) {
-                written(table, start, length).forEach(all::add);
+                SlotChooser file = new SlotChooser(start, all);
+                for (int i = 0; i < length; i++) {
+                    int slot = file.next(table);
+                    file.take(slot);
+                    all.add(slot);
+                }
             }
             double mean = (double) SlotTable.SLOTS / 2 * length * SimulatedRing.REPLICAS / NODES;
             assertTrue(all.mostAhead() <= 0.07 * mean, "of " + length + ": " + all.mostAhead() / mean);
