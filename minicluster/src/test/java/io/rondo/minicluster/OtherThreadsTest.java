@@ -14,10 +14,12 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.base.config.Settings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
@@ -187,7 +189,7 @@ class OtherThreadsTest {
 
     @BeforeAll
     static void start() {
-        cluster = MiniCluster.start(MiniClusterSettings.small());
+        cluster = MiniCluster.start(MiniClusterSettings.small().with(Settings.of(Map.of("rondo.max-attempts", "1"))));
     }
 
     @AfterAll
@@ -197,8 +199,7 @@ class OtherThreadsTest {
 
     private static TestJob job(String line) throws Exception {
         Path input = Files.writeString(directory.resolve("in-" + line), line + "\n");
-        return TestJob.of(Workshop.class, input, directory.resolve("out-" + line))
-                .setting("rondo.max-attempts", 1);
+        return TestJob.of(Workshop.class, input, directory.resolve("out-" + line));
     }
 
     @ParameterizedTest

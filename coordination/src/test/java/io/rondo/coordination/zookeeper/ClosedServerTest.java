@@ -25,8 +25,11 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A server of Rondo serves only clients with its secret, from its first moment. */
+@Execution(ExecutionMode.CONCURRENT) // the tests mostly wait for timers of ZooKeeper
 class ClosedServerTest {
     private static final byte[] SECRET = {1, 2, 3};
     private static final byte[] CONTENT = {7};

@@ -37,9 +37,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs the contract tests on ZooKeeper, and tests recovery from faults of leaders and connections. */
 @SuppressWarnings("try") // close may throw InterruptedException
+@Execution(ExecutionMode.CONCURRENT) // the tests mostly wait for timers of ZooKeeper
 class ZooKeeperCoordinationTest extends CoordinationContract {
     private static final Guard NONE = new Guard(List.of());
     private static final Duration SESSION = Duration.ofSeconds(20);

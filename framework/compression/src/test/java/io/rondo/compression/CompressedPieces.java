@@ -69,13 +69,15 @@ enum CompressedPieces {
     XZ(".xz", false) {
         @Override
         OutputStream over(OutputStream file) throws IOException {
-            return new XZCompressorOutputStream(file);
+            return new XZCompressorOutputStream(file, 0); // by default each reader allocates 8 MiB
         }
     },
     LZ4(".lz4", false) {
         @Override
         OutputStream over(OutputStream file) throws IOException {
-            return new FramedLZ4CompressorOutputStream(file);
+            return new FramedLZ4CompressorOutputStream(
+                    file,
+                    new FramedLZ4CompressorOutputStream.Parameters(FramedLZ4CompressorOutputStream.BlockSize.K64));
         }
     },
     SNAPPY(".snappy", false) {

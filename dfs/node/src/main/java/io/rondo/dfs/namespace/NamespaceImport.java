@@ -103,6 +103,11 @@ public final class NamespaceImport {
      * with nothing changed, if the import is refused.
      */
     public long run(Options options) {
+        return run(options, TIMEOUT);
+    }
+
+    /** @param election how long the journal gets to prove readable */
+    long run(Options options, Duration election) {
         ExportedNamespace exported = read(options.file());
         Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(exported, options.without());
         requireAll(exported.table().nodes(), marks.keySet(), options.without());
@@ -116,7 +121,7 @@ public final class NamespaceImport {
         List<Address> addresses =
                 nodes.stream().map(node -> Address.parse(node.rpc())).toList();
         if (!options.replace()) {
-            requireLost(new NamespaceClient(addresses, rpc, TIMEOUT));
+            requireLost(new NamespaceClient(addresses, rpc, election));
         }
         coordination.raiseEpoch(Role.JOBMASTER, highest(marks, StorageReply.HighWaterMarks::master) + UNSEEN_TERMS);
         long epoch = coordination.raiseEpoch(Role.NAMESPACE, highest(marks, StorageReply.HighWaterMarks::namespace));

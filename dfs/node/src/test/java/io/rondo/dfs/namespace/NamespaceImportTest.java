@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class NamespaceImportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration ELECTION = Duration.ofSeconds(2);
     private static final int NODES = 2;
     /** Enough to make the namespace too large for a journal's head. */
     private static final int DIRECTORIES = 1_000;
@@ -205,7 +206,7 @@ class NamespaceImportTest {
     private long importFile(boolean replace, String... without) {
         try (Coordination session = service.connect()) {
             return new NamespaceImport(session, rpc, bulk, 1, Duration.ZERO)
-                    .run(new NamespaceImport.Options(file, Set.of(without), replace));
+                    .run(new NamespaceImport.Options(file, Set.of(without), replace), ELECTION);
         }
     }
 
@@ -335,7 +336,7 @@ class NamespaceImportTest {
         }
         RondoException refused = assertThrows(
                 RondoException.class,
-                () -> namespace(Duration.ofSeconds(5)).call(new NamespaceRequest.ListDirectory("/", "", false)));
+                () -> namespace(ELECTION).call(new NamespaceRequest.ListDirectory("/", "", false)));
         assertEquals("journal-unreadable", refused.code(), refused::getMessage);
         assertTrue(refused.getMessage().contains("bin/ring import FILE"), refused::getMessage);
         assertEquals(1, importFile(false));

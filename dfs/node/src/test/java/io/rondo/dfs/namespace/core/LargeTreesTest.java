@@ -48,12 +48,13 @@ class LargeTreesTest {
     }
 
     private void requireRecovery() {
+        byte[] expected = NamespaceCores.snapshot(core);
         NamespaceCore replayed = new NamespaceCore(2, new NamespaceSettings(3, 60_000));
         NamespaceCores.replay(replayed, journal);
-        assertArrayEquals(NamespaceCores.snapshot(core), NamespaceCores.snapshot(replayed));
+        assertArrayEquals(expected, NamespaceCores.snapshot(replayed));
         NamespaceCore restored = new NamespaceCore(2, new NamespaceSettings(3, 60_000));
         NamespaceCores.restore(restored, core);
-        assertArrayEquals(NamespaceCores.snapshot(core), NamespaceCores.snapshot(restored));
+        assertArrayEquals(expected, NamespaceCores.snapshot(restored));
     }
 
     @Test
@@ -83,12 +84,12 @@ class LargeTreesTest {
         ask(new NamespaceRequest.TakeSnapshot(request(), "/other", "s"));
         apply(new DirectoriesMade("/top" + step, "me", 1, 0755, 0));
         String bottom = "/top" + step;
-        for (int i = 0; i < 12; i++) {
-            for (int depth = 1; depth <= 1_000; depth++) {
+        for (int i = 0; i < 96; i++) {
+            for (int depth = 1; depth <= 125; depth++) {
                 apply(new FileCreated(request(), "/d".repeat(depth) + "/file", "me", 3, 64, 1, 0644, 0));
             }
             apply(new Moved(request(), "/d", bottom + "/d", 1));
-            bottom += step;
+            bottom += "/d".repeat(125); // short pieces, since a creation costs as much as it is deep
         }
         ask(new NamespaceRequest.TakeSnapshot(request(), "/top", "s"));
         requireRecovery();
@@ -134,12 +135,11 @@ class LargeTreesTest {
         makeFiles("/other", 3);
         ask(new NamespaceRequest.Delete(request(), "/large", true));
         assertEquals(Optional.empty(), ((NamespaceReply.Status) ask(new NamespaceRequest.Stat("/large"))).status());
-        int before = ordered(core).size();
+        Set<ChunkId> first = ordered(core);
+        int before = first.size();
         assertTrue(before > 0 && before <= RemovedTrees.BATCH_SIZE / 2, () -> before + " chunks by one record");
-        ChunkId waiting = all.stream()
-                .filter(chunk -> !ordered(core).contains(chunk))
-                .findAny()
-                .orElseThrow();
+        ChunkId waiting =
+                all.stream().filter(chunk -> !first.contains(chunk)).findAny().orElseThrow();
         ask(new NamespaceRequest.DeleteOrphans(List.of(waiting)));
         requireRecovery();
         for (int reports = 0; core.state().removedTrees.waiting().size() > 0; reports++) {
