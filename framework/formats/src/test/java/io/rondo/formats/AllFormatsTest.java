@@ -13,6 +13,7 @@ import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.parquet.ParquetEncoding;
 import io.rondo.formats.row.Column;
 import io.rondo.formats.row.Decimal;
+import io.rondo.plan.compress.UnreadableInput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -207,7 +208,7 @@ class AllFormatsTest {
     @EnumSource
     void columnsAreFoundByNameAndAnEqualNameWins(Format format) throws IOException {
         record Old(
-                @Column("_id") String key,
+                @Column("ID") String key,
                 int id,
                 @Column("FULL_NAME") String name) {}
         record Now(String fullName, @Column(optional = true) Long age, long id) {}
@@ -296,5 +297,75 @@ class AllFormatsTest {
                 List.of("[{\"itemId\":1}]", "{\n\"itemId\":1}", "{\"itemId\":1}{\"itemId\":2}", "{\"itemId\":[[")) {
             MemoryFile.text(text).assertRefused(Json.rows("in", Item.class), "one whole object");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void columnsThatAFileLacksComeFromTheNamesOfItsDirectories(Format format) throws IOException {
+        record Sale(long itemId, int year, String homeTown, LocalDate day) {}
+        byte[] bytes = MemoryFile.of(format.output(), Item.class, List.of(new Item(1, "a"))).bytes;
+        String directories =
+                "year=1/itemId=none/year=2024/home_town=K%C3%B6ln%252FA+B%20100%25/day=__HIVE_DEFAULT_PARTITION__/";
+        assertEquals(
+                List.of(new Sale(1, 2024, "Köln/A+B 100%", null)),
+                new MemoryFile(directories + "year=3", bytes).rows(format.input(Sale.class)));
+        new MemoryFile(directories + "year=last/part", bytes)
+                .assertRefused(format.input(Sale.class), "in column year, \"last\"");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNumberBeyondAFloatDoesNotBecomeInfinite(Format format) throws IOException {
+        record Wide(double x) {}
+        record Narrow(float x) {}
+        MemoryFile.of(format.output(), Wide.class, List.of(new Wide(1e300)))
+                .assertRefused(format.input(Narrow.class), "cannot be read as float");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void smallDecimalsHaveNoExponentAsText(Format format) throws IOException {
+        record Exact(@Decimal(precision = 9, scale = 8) BigDecimal x) {}
+        record Shown(String x) {}
+        assertEquals(
+                List.of(new Shown("0.00000000")),
+                MemoryFile.of(format.output(), Exact.class, List.of(new Exact(new BigDecimal("0E-8"))))
+                        .rows(format.input(Shown.class)));
+    }
+
+    /** No checksum covers the numbers of rows. */
+    @ParameterizedTest
+    @EnumSource(names = {"AVRO", "PARQUET"})
+    void aDamagedCountLosesNoRows(Format format) throws IOException {
+        List<Item> rows = MANY.subList(0, 21);
+        byte[] bytes = MemoryFile.of(format.output(), Item.class, rows).bytes;
+        int refused = 0;
+        for (int at = 0; at < bytes.length; at++) {
+            if (bytes[at] != 2 * rows.size()) { // both formats write a small count so
+                continue;
+            }
+            for (byte wrong : new byte[] {0, 1, 40, 44}) {
+                byte[] damaged = bytes.clone();
+                damaged[at] = wrong;
+                try {
+                    assertEquals(
+                            rows,
+                            new MemoryFile("damaged", damaged).rows(format.input(Item.class)),
+                            wrong + " at " + at);
+                } catch (UnreadableInput e) {
+                    refused++;
+                }
+            }
+        }
+        assertTrue(refused >= 4);
+    }
+
+    @Test
+    void theIdOfMongoDbDoesNotStandInForAMissingOne() throws IOException {
+        record User(String id) {}
+        assertEquals(
+                List.of(new User("ann"), new User(null)),
+                MemoryFile.text("{\"_id\":\"5f1\",\"id\":\"ann\"}\n{\"_id\":\"5f2\"}")
+                        .rows(Json.rows("in", User.class)));
     }
 }

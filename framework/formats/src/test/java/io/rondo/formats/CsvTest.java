@@ -10,7 +10,10 @@ import io.rondo.api.Input;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -92,5 +95,21 @@ class CsvTest {
                             .rows(Csv.rows("in", Row.class, options))),
                     "seed " + seed + ", " + options);
         }
+    }
+
+    @Test
+    void timestampsOfBigQueryAndSnowflakeAreRead() throws IOException {
+        record Event(Instant at) {}
+        assertEquals(
+                Collections.nCopies(2, new Event(Instant.parse("2024-01-31T12:00:00.5Z"))),
+                MemoryFile.text("at\n2024-01-31 12:00:00.5 UTC\n2024-01-31 04:00:00.500 -0800")
+                        .rows(Csv.rows("in", Event.class)));
+    }
+
+    @Test
+    void aNumberOfEndlessDigitsIsRefusedBeforeItIsComputed() {
+        record Price(BigDecimal euros) {}
+        MemoryFile.text("euros\n" + "9".repeat(200_000))
+                .assertRefused(Csv.rows("in", Price.class), "cannot be read as BigDecimal");
     }
 }

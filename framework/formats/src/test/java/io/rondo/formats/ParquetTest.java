@@ -94,4 +94,14 @@ class ParquetTest {
                 MemoryFile.of(SMALL_GROUPS, Reading.class, List.of(new Reading(1, 0.0, "")))
                         .rows(Parquet.rows("in", Newer.class)));
     }
+
+    @Test
+    void aConditionMayNameAColumnOfTheDirectory() throws IOException {
+        record Dated(int year, int day) {}
+        var file = new MemoryFile(
+                "year=2024/part", MemoryFile.of(SMALL_GROUPS, Reading.class, List.of(new Reading(1, 0.0, ""))).bytes);
+        assertEquals(
+                List.of(new Dated(2024, 1)), file.rows(Parquet.rows("in", Dated.class, Where.equalTo("year", 2024))));
+        assertEquals(List.of(), file.rows(Parquet.rows("in", Dated.class, Where.in("year", List.of(2023, 2025)))));
+    }
 }

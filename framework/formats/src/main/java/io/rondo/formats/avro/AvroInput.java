@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import org.apache.avro.io.Decoder;
 
@@ -17,9 +18,9 @@ public final class AvroInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return new ContainerReader<>(file, slice) {
-            private final ValueReader rows = ValueReaders.of(schema(), type);
+            private final ValueReader rows = ValueReaders.of(schema(), columns);
             private R row;
 
             @Override

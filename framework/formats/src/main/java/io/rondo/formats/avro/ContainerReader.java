@@ -12,6 +12,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileConstants;
 import org.apache.avro.file.DataFileReader;
 import org.apache.avro.file.SeekableInput;
+import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.Decoder;
 
@@ -36,6 +37,7 @@ abstract class ContainerReader<K, V> implements SliceReader<K, V> {
             @Override
             public Object read(Object reuse, Decoder in) throws IOException {
                 decode(in);
+                requireCountedRows((BinaryDecoder) in);
                 return reuse;
             }
         });
@@ -47,6 +49,13 @@ abstract class ContainerReader<K, V> implements SliceReader<K, V> {
             container.sync(slice.start());
         }
         block = container.previousSync();
+    }
+
+    /** No checksum covers a block's count, and the library checks it only when it goes on to the next block. */
+    private void requireCountedRows(BinaryDecoder in) throws IOException {
+        if (rowInBlock + 1 == container.getBlockCount() && !in.isEnd()) {
+            throw new BadValue("the block is damaged: it has more rows than it says");
+        }
     }
 
     private byte[] markerBefore(long position) throws IOException {
@@ -77,6 +86,7 @@ abstract class ContainerReader<K, V> implements SliceReader<K, V> {
             if (FileStreams.bytes(file, block, 1)[0] != 0) {
                 throw new BadValue("the block is damaged");
             }
+            boolean unused = container.hasNext(); // throws if the block has rows after all
             container.sync(block);
         }
         return false;

@@ -79,7 +79,7 @@ final class ValueReaders {
                 }
             }
         }
-        Object[] values = new Object[positions.length];
+        Object[] values = type.blankRow(positions);
         return in -> {
             for (int i = 0; i < readers.length; i++) {
                 if (readers[i] == null) {

@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
 /** Reads CSV files as records. */
@@ -17,8 +18,8 @@ public final class CsvInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
-        return new CsvRows<>(file, slice, type, options);
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new CsvRows<>(file, slice, columns, options);
     }
 
     @Override

@@ -78,8 +78,12 @@ final class CsvRows<R> extends LineRows<R> {
                     + (options.header() ? "the header" : type) + " has " + width);
         }
         for (int i = 0; i < values.length; i++) {
+            if (positions[i] < 0) {
+                values[i] = type.absent(i);
+                continue;
+            }
             try {
-                values[i] = positions[i] < 0 ? null : fields.value(positions[i], scalars[i]);
+                values[i] = fields.value(positions[i], scalars[i]);
             } catch (BadValue e) {
                 throw e.in(type.fields().get(i).name());
             }

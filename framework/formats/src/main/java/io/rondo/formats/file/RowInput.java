@@ -23,7 +23,8 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
     }
 
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */
-    protected abstract SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException;
+    protected abstract SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns)
+            throws IOException;
 
     /** The files of a path in this format. */
     public final Input<Long, R> at(String path) {
@@ -32,7 +33,11 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
 
     @Override
     public final RecordReader<Long, R> open(InputFile file, FileSlice slice) {
-        return new CheckedReader<>(format, file, slice, this::reader);
+        return new CheckedReader<>(
+                format,
+                file,
+                slice,
+                (watched, part) -> reader(watched, part, type.withDefaults(DirectoryColumns.of(part.uri()))));
     }
 
     @Override

@@ -81,7 +81,7 @@ public record JsonEncoding() implements RowEncoding {
             case BYTE, SHORT, INT, LONG -> json.writeNumber(((Number) value).longValue());
             case FLOAT -> json.writeNumber((Float) value);
             case DOUBLE -> json.writeNumber((Double) value);
-            case DECIMAL -> json.writeNumber(value.toString());
+            case DECIMAL -> json.writeNumber(ScalarType.format(value));
             default -> {
                 byte[] text = StoredValues.utf8(value);
                 json.writeUTF8String(text, 0, text.length);

@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
 /** Reads files with one JSON object a line as records. */
@@ -13,8 +14,8 @@ public final class JsonInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
-        return new JsonRows<>(file, slice, type);
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new JsonRows<>(file, slice, columns);
     }
 
     @Override

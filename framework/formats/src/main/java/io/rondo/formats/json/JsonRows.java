@@ -19,6 +19,7 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Map;
 /** Reads a slice of JSON lines. Members that the record does not name are skipped, and missing ones are null. */
 final class JsonRows<R> extends LineRows<R> {
     private static final String ONE_A_LINE = "Each line must be one whole object; jq -c converts other JSON";
+    private static final Object MISSING = new Object();
 
     // Python writes NaN without quotes. Strings need no limit, since the line is in memory already.
     private final JsonFactory parsers = new JsonFactoryBuilder()
@@ -64,6 +66,7 @@ final class JsonRows<R> extends LineRows<R> {
 
     private static <T> T record(JsonParser parser, RowType<T> type) throws IOException {
         Object[] values = new Object[type.fields().size()];
+        Arrays.fill(values, MISSING);
         boolean[] exact = new boolean[values.length];
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
@@ -79,15 +82,17 @@ final class JsonRows<R> extends LineRows<R> {
             try {
                 values[index] = value(parser, type.fields().get(index).type());
             } catch (BadValue e) {
-                // A later member may replace this one, as id does _id.
+                // A later member may replace this one, as id does ID.
                 values[index] = e.in(name);
                 while (parser.getParsingContext().getNestingDepth() > depth) {
                     parser.nextToken();
                 }
             }
         }
-        for (Object value : values) {
-            if (value instanceof BadValue bad) {
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == MISSING) {
+                values[i] = type.absent(i);
+            } else if (values[i] instanceof BadValue bad) {
                 throw bad;
             }
         }

@@ -5,10 +5,13 @@ import io.rondo.formats.file.FileStreams;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 import org.apache.parquet.bytes.BytesInput;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
+import org.apache.parquet.column.ValuesType;
 import org.apache.parquet.column.page.DataPage;
 import org.apache.parquet.column.page.DataPageV1;
 import org.apache.parquet.column.page.DataPageV2;
@@ -29,16 +32,35 @@ final class ChunkPages implements PageReader {
     private final ColumnChunkMetaData chunk;
     private final InputStream in;
     private final PageCodec codec;
+    private final long maxPageBytes;
     private DictionaryPage dictionary;
     private DataPage first;
     private long valuesRead;
 
-    ChunkPages(InputFile file, ColumnChunkMetaData chunk) {
+    ChunkPages(InputFile file, ColumnChunkMetaData chunk, ColumnDescriptor column) {
         this.chunk = chunk;
+        maxPageBytes = Math.min(chunk.getTotalSize(), file.length());
         in = FileStreams.range(
                 file, chunk.getStartingPos(), chunk.getStartingPos() + chunk.getTotalSize() + UNCOUNTED_BYTES);
         codec = new PageCodec(chunk.getCodec());
         first = nextDataPage(); // a dictionary lies before it
+        requireStartOfRow(first, column);
+    }
+
+    /** The library takes any first value for the start of a row, and would shift all lists. */
+    static void requireStartOfRow(DataPage first, ColumnDescriptor column) {
+        if (first instanceof DataPageV1 page && column.getMaxRepetitionLevel() > 0) {
+            var levels = page.getRlEncoding().getValuesReader(column, ValuesType.REPETITION_LEVEL);
+            try {
+                levels.initFromPage(page.getValueCount(), page.getBytes().toInputStream());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            if (levels.readInteger() != 0) {
+                throw new BadValue("a page is damaged (it begins within a list)")
+                        .in(String.join(".", column.getPath()));
+            }
+        }
     }
 
     @Override
@@ -75,6 +97,9 @@ final class ChunkPages implements PageReader {
                             ? version1(header.getData_page_header(), body, length)
                             : version2(header.getData_page_header_v2(), body, length);
                     valuesRead += page.getValueCount();
+                    if (page.getValueCount() < 0 || valuesRead > chunk.getValueCount()) {
+                        throw new IOException("it has other values than its column counts");
+                    }
                     if (page.getValueCount() > 0) {
                         return page;
                     }
@@ -90,8 +115,11 @@ final class ChunkPages implements PageReader {
     }
 
     private byte[] body(PageHeader header) throws IOException {
-        byte[] body = new byte[(int) Math.min(header.getCompressed_page_size(), chunk.getTotalSize())];
-        if (in.readNBytes(body, 0, body.length) != header.getCompressed_page_size()) {
+        if (header.getCompressed_page_size() > maxPageBytes) {
+            throw new IOException("it is longer than its column");
+        }
+        byte[] body = new byte[header.getCompressed_page_size()];
+        if (in.readNBytes(body, 0, body.length) < body.length) {
             throw new IOException("it is longer than its column");
         }
         if (header.isSetCrc()) {

@@ -9,7 +9,11 @@ import io.rondo.formats.row.StoredValues;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.parquet.column.statistics.Statistics;
@@ -34,24 +38,58 @@ final class ColumnFilters {
      */
     static RowFilter comparison(RowType<?> row, String column, Object value, IntPredicate signs) {
         int field = field(row, column);
-        if (!(row.fields().get(field).type() instanceof ScalarType type)
-                || !Comparable.class.isAssignableFrom(type.javaClass())) {
-            throw new IllegalPlan("The column " + column + " is "
-                    + row.fields().get(field).type() + ", which a condition cannot compare. Use filter instead.");
-        }
-        Object bound;
-        try {
-            bound = sortKey(type.convert(value));
-        } catch (BadValue e) {
-            throw new IllegalPlan(
-                    "The condition does not fit " + row + ": " + e.in(column).getMessage() + ".", e);
-        }
+        ScalarType type = comparable(row, column);
+        Object bound = bound(row, column, value);
         return new RowFilter(
                 values -> {
                     Object key = sortKey(values[field]);
                     return key != null && bound != null && signs.test(compare(key, bound));
                 },
-                chunks -> bound != null && (chunks[field] == null || mayMeet(chunks[field], type, bound, signs)));
+                chunks -> bound != null
+                        && mayMeet(
+                                chunks[field],
+                                type,
+                                (min, max) -> IntStream.rangeClosed(compare(min, bound), compare(max, bound))
+                                        .anyMatch(signs)));
+    }
+
+    /** The values are kept sorted, since there may be thousands. */
+    static RowFilter membership(RowType<?> row, String column, List<?> members) {
+        int field = field(row, column);
+        ScalarType type = comparable(row, column);
+        NavigableSet<Object> keys = new TreeSet<>(ColumnFilters::compare);
+        members.stream()
+                .map(member -> bound(row, column, member))
+                .filter(Objects::nonNull)
+                .forEach(keys::add);
+        return new RowFilter(
+                values -> {
+                    Object key = sortKey(values[field]);
+                    return key != null && keys.contains(key);
+                },
+                chunks -> mayMeet(
+                        chunks[field],
+                        type,
+                        (min, max) -> !keys.subSet(min, true, max, true).isEmpty()));
+    }
+
+    private static ScalarType comparable(RowType<?> row, String column) {
+        int field = field(row, column);
+        if (!(row.fields().get(field).type() instanceof ScalarType type)
+                || !Comparable.class.isAssignableFrom(type.javaClass())) {
+            throw new IllegalPlan("The column " + column + " is "
+                    + row.fields().get(field).type() + ", which a condition cannot compare. Use filter instead.");
+        }
+        return type;
+    }
+
+    private static Object bound(RowType<?> row, String column, Object value) {
+        try {
+            return sortKey(comparable(row, column).convert(value));
+        } catch (BadValue e) {
+            throw new IllegalPlan(
+                    "The condition does not fit " + row + ": " + e.in(column).getMessage() + ".", e);
+        }
     }
 
     private static int field(RowType<?> row, String column) {
@@ -70,18 +108,17 @@ final class ColumnFilters {
         return statistics != null && statistics.isNumNullsSet() && statistics.getNumNulls() == count;
     }
 
-    private static boolean mayMeet(ColumnChunkMetaData chunk, ScalarType type, Object bound, IntPredicate signs) {
+    private static boolean mayMeet(ColumnChunkMetaData chunk, ScalarType type, BiPredicate<Object, Object> range) {
+        if (chunk == null) {
+            return true;
+        }
         Statistics<?> statistics = chunk.getStatistics();
         if (statistics == null || !statistics.hasNonNullValue()) {
             return !hasNulls(chunk, chunk.getValueCount());
         }
         Object min = limit(statistics.genericGetMin(), chunk.getPrimitiveType(), type);
         Object max = limit(statistics.genericGetMax(), chunk.getPrimitiveType(), type);
-        return min == null
-                || max == null
-                || compare(min, max) > 0
-                || IntStream.rangeClosed(compare(min, bound), compare(max, bound))
-                        .anyMatch(signs);
+        return min == null || max == null || compare(min, max) > 0 || range.test(min, max);
     }
 
     /**

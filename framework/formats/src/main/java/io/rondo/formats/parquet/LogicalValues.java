@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.function.UnaryOperator;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
@@ -25,6 +25,7 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 /** Gives the numbers and bytes of a column the meaning that its logical type says. */
 final class LogicalValues {
     private static final long JULIAN_DAY_OF_1970 = 2_440_588;
+    private static final long MICROS_PER_DAY = 86_400 * StoredValues.MICROS_PER_SECOND;
 
     private LogicalValues() {}
 
@@ -66,7 +67,10 @@ final class LogicalValues {
     /** Impala, Hive and Spark write timestamps as the nanosecond of the day and the Julian day. */
     private static Instant int96(Binary value) {
         ByteBuffer bytes = ByteBuffer.wrap(value.getBytes()).order(ByteOrder.LITTLE_ENDIAN);
-        return Instant.EPOCH.plusNanos(bytes.getLong()).plus(Duration.ofDays(bytes.getInt() - JULIAN_DAY_OF_1970));
+        long nanos = bytes.getLong();
+        // This overflows where Spark's writer has, near the year 290,000, and so gives back what was written.
+        long micros = (bytes.getInt() - JULIAN_DAY_OF_1970) * MICROS_PER_DAY + nanos / 1000;
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).plusNanos(nanos % 1000);
     }
 
     private static long perSecond(TimeUnit unit) {

@@ -7,9 +7,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.compression.CompressionCodecFactory.BytesInputCompressor;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
@@ -43,7 +45,9 @@ record PageCodec(CompressionCodecName name) implements BytesInputCompressor {
                     case UNCOMPRESSED -> page;
                     case SNAPPY -> Snappy.uncompressedLength(page) == length ? Snappy.uncompress(page) : new byte[0];
                     case ZSTD -> Zstd.decompress(page, length);
-                    case LZ4_RAW -> LZ4Factory.safeInstance().safeDecompressor().decompress(page, length);
+                    case LZ4_RAW -> lz4().decompress(page, length);
+                    case LZ4 ->
+                        hasHadoopsFrames(page, length) ? unframed(page, length) : lz4().decompress(page, length);
                     case GZIP -> {
                         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(page))) {
                             yield in.readNBytes(length + 1);
@@ -51,12 +55,36 @@ record PageCodec(CompressionCodecName name) implements BytesInputCompressor {
                     }
                     default ->
                         throw new BadValue("the compression " + name
-                                + " cannot be read. Write the file with snappy, zstd, gzip or lz4_raw");
+                                + " cannot be read. Write the file with snappy, zstd, gzip or lz4");
                 };
         if (bytes.length != length) {
             throw new BadValue("a page is damaged: its length is not that in its header");
         }
         return BytesInput.from(bytes);
+    }
+
+    private static LZ4SafeDecompressor lz4() {
+        return LZ4Factory.safeInstance().safeDecompressor();
+    }
+
+    /** Old versions of Arrow wrote plain blocks under the same name. Those begin with literals, which read as a length of 256 MiB or more. */
+    private static boolean hasHadoopsFrames(byte[] page, int length) {
+        return page.length > 2 * Integer.BYTES
+                && Integer.toUnsignedLong(ByteBuffer.wrap(page).getInt()) <= length;
+    }
+
+    /** A frame has its decompressed length, and then blocks with their compressed ones. */
+    private static byte[] unframed(byte[] page, int length) {
+        ByteBuffer in = ByteBuffer.wrap(page);
+        byte[] bytes = new byte[length];
+        for (int done = 0; done < length; ) {
+            for (int end = done + in.getInt(); done < end; ) {
+                int block = in.getInt();
+                done += lz4().decompress(page, in.position(), block, bytes, done, end - done);
+                in.position(in.position() + block);
+            }
+        }
+        return bytes;
     }
 
     @Override

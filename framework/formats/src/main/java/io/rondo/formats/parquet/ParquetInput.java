@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
 /** Reads the rows of Parquet files that meet a condition as records. */
@@ -18,8 +19,8 @@ public final class ParquetInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice) throws IOException {
-        return new ParquetRows<>(file, slice, type, filter);
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new ParquetRows<>(file, slice, columns, filter);
     }
 
     @Override

@@ -113,6 +113,7 @@ final class ParquetRows<R> implements SliceReader<Long, R> {
     private boolean nextGroup() {
         while (groups.hasNext()) {
             BlockMetaData group = groups.next();
+            requireConsistent(group);
             number = groupEnd;
             groupStart = groupEnd;
             groupEnd += group.getRowCount();
@@ -130,6 +131,21 @@ final class ParquetRows<R> implements SliceReader<Long, R> {
         }
         number = groupEnd;
         return false;
+    }
+
+    /** No checksum covers the footer, and a wrong count would drop or repeat rows. */
+    private void requireConsistent(BlockMetaData group) {
+        for (ColumnChunkMetaData chunk : group.getColumns()) {
+            boolean repeated = schema.getMaxRepetitionLevel(chunk.getPath().toArray()) > 0;
+            long rowCount = group.getRowCount();
+            if (rowCount < 0
+                    || (repeated && rowCount > 0
+                            ? chunk.getValueCount() < rowCount
+                            : chunk.getValueCount() != rowCount)) {
+                throw new BadValue("it is damaged: a row group has " + rowCount + " rows, and " + chunk.getValueCount()
+                        + " values of " + chunk.getPath().toDotString());
+            }
+        }
     }
 
     private boolean isInSlice(BlockMetaData group) {
@@ -178,7 +194,7 @@ final class ParquetRows<R> implements SliceReader<Long, R> {
             implements PageReadStore {
         @Override
         public PageReader getPageReader(ColumnDescriptor column) {
-            return new ChunkPages(file, chunks.get(ColumnPath.get(column.getPath())));
+            return new ChunkPages(file, chunks.get(ColumnPath.get(column.getPath())), column);
         }
 
         @Override

@@ -61,6 +61,7 @@ record Projection(Type schema, Converter converter) {
                 path,
                 () -> type.positionsIn(
                         stored.getFields().stream().map(Type::getName).toList()));
+        Object[] blank = type.blankRow(positions);
         Object[] values = new Object[positions.length];
         Map<Integer, Projection> parts = new TreeMap<>();
         List<Runnable> bareLists = new ArrayList<>();
@@ -85,7 +86,7 @@ record Projection(Type schema, Converter converter) {
         return group(
                 stored,
                 parts.isEmpty() ? List.of(ignored(stored.getType(0))) : List.copyOf(parts.values()),
-                () -> Arrays.fill(values, null),
+                () -> System.arraycopy(blank, 0, values, 0, blank.length),
                 () -> {
                     bareLists.forEach(Runnable::run);
                     target.accept(values);

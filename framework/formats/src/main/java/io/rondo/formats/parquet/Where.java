@@ -4,7 +4,6 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -60,13 +59,12 @@ public final class Where {
 
     public static Where in(String column, Collection<?> values) {
         // The text is part of the plan's fingerprint, and the order of a set differs between processes.
-        return combined(
-                values.stream()
-                        .map(value -> equalTo(column, value))
-                        .sorted(Comparator.comparing(Where::toString))
-                        .toList(),
-                " or ",
-                RowFilter::anyOf);
+        String text = values.stream()
+                .map(value -> equalTo(column, value).toString())
+                .sorted()
+                .collect(Collectors.joining(" or ", "(", ")"));
+        List<?> members = List.copyOf(values);
+        return new Where(text, type -> ColumnFilters.membership(type, column, members));
     }
 
     public static Where isNull(String column) {

@@ -41,6 +41,9 @@ public final class RowType<R> implements ColumnType {
     private final MethodHandle constructor;
     private final MethodHandle[] accessors;
 
+    /** By field: the value for an input without the column, or the {@link BadValue} if it does not fit. */
+    private final Map<Integer, Object> defaults = new HashMap<>();
+
     /**
      * Looks at a record class, which need not be public.
      *
@@ -81,6 +84,41 @@ public final class RowType<R> implements ColumnType {
         }
     }
 
+    /** The same type for an input that may lack these columns, and then has the given texts, or nulls, in all rows. */
+    public RowType<R> withDefaults(Map<String, String> columns) {
+        if (columns.isEmpty()) {
+            return this;
+        }
+        RowType<R> copy = new RowType<>(javaClass, fields);
+        columns.forEach((name, text) -> {
+            int field = fieldOf(name);
+            if (field >= 0 && fields.get(field).type() instanceof ScalarType scalar) {
+                try {
+                    copy.defaults.put(field, text == null ? null : scalar.parse(text));
+                } catch (BadValue e) {
+                    copy.defaults.put(field, e.in(name));
+                }
+            }
+        });
+        return copy;
+    }
+
+    /** The value of a field whose column the input lacks: its default, or null. Throws {@link BadValue} if the default does not fit. */
+    public Object absent(int field) {
+        Object value = defaults.get(field);
+        if (value instanceof BadValue bad) {
+            throw bad;
+        }
+        return value;
+    }
+
+    /** The values with which a row begins: those of the fields that {@link #positionsIn} has not found, and nulls. */
+    public Object[] blankRow(int[] positions) {
+        Object[] values = new Object[positions.length];
+        Arrays.setAll(values, field -> positions[field] < 0 ? absent(field) : null);
+        return values;
+    }
+
     public Class<R> javaClass() {
         return javaClass;
     }
@@ -117,12 +155,17 @@ public final class RowType<R> implements ColumnType {
         return exact != null ? exact : byLooseName.getOrDefault(loose(column), -1);
     }
 
+    /** A leading underscore counts, since systems mark their own columns so: {@code _id} is not {@code id}. */
     private static String loose(String name) {
-        return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "").replace(" ", "");
+        return (name.startsWith("_") ? "_" : "")
+                + name.toLowerCase(Locale.ROOT)
+                        .replace("_", "")
+                        .replace("-", "")
+                        .replace(" ", "");
     }
 
     /**
-     * The position of each field among the columns of an input; -1 for an optional field that it lacks.
+     * The position of each field among the columns of an input; -1 if it lacks one that is optional or has a default.
      *
      * @throws BadValue if a field has no column, or two
      */
@@ -145,7 +188,7 @@ public final class RowType<R> implements ColumnType {
             }
         }
         for (int i = 0; i < positions.length; i++) {
-            if (positions[i] < 0 && !fields.get(i).optional()) {
+            if (positions[i] < 0 && !fields.get(i).optional() && !defaults.containsKey(i)) {
                 throw new BadValue("there is no column " + fields.get(i).name() + " for " + this + " among "
                         + columns.stream()
                                 .limit(LISTED_COLUMNS)

@@ -117,6 +117,8 @@ public final class ScalarType implements ColumnType {
             return text;
         } else if (value instanceof byte[] bytes) {
             return Base64.getEncoder().encodeToString(bytes);
+        } else if (value instanceof BigDecimal number && number.scale() > 0 && number.scale() <= DEFAULT_PRECISION) {
+            return number.toPlainString(); // toString makes 0E-18 of a zero
         } else if (value instanceof Enum<?> constant) {
             return constant.name();
         } else if (value instanceof LocalDateTime time) {

@@ -27,6 +27,9 @@ final class TextParsers {
     /** A text such as 1e999999999 would fill the memory as a BigInteger. */
     private static final int MAX_EXPONENT = 1000;
 
+    /** The time to parse a number grows with the square of its length. This allows all that PostgreSQL holds. */
+    private static final int MAX_DIGITS = 150_000;
+
     private TextParsers() {}
 
     /** The parser for a class that is not primitive; empty if the class is no scalar type. */
@@ -40,13 +43,13 @@ final class TextParsers {
                     case "java.lang.Boolean" -> TextParsers::bool;
                     case "java.lang.Character" -> TextParsers::character;
                     // Some writers print whole numbers as 1.0 or 1e3.
-                    case "java.lang.Byte" -> text -> new BigDecimal(text).byteValueExact();
-                    case "java.lang.Short" -> text -> new BigDecimal(text).shortValueExact();
-                    case "java.lang.Integer" -> text -> new BigDecimal(text).intValueExact();
-                    case "java.lang.Long" -> text -> new BigDecimal(text).longValueExact();
-                    case "java.lang.Float" -> text -> Float.valueOf(floatingPoint(text));
-                    case "java.lang.Double" -> text -> Double.valueOf(floatingPoint(text));
-                    case "java.math.BigDecimal" -> BigDecimal::new;
+                    case "java.lang.Byte" -> text -> decimal(text).byteValueExact();
+                    case "java.lang.Short" -> text -> decimal(text).shortValueExact();
+                    case "java.lang.Integer" -> text -> decimal(text).intValueExact();
+                    case "java.lang.Long" -> text -> decimal(text).longValueExact();
+                    case "java.lang.Float" -> text -> inRange(Float.valueOf(floatingPoint(text)), text);
+                    case "java.lang.Double" -> text -> inRange(Double.valueOf(floatingPoint(text)), text);
+                    case "java.math.BigDecimal" -> TextParsers::decimal;
                     case "java.math.BigInteger" -> TextParsers::bigInteger;
                     case "byte[]" -> Base64.getDecoder()::decode;
                     case "java.util.UUID" -> TextParsers::uuid;
@@ -108,8 +111,19 @@ final class TextParsers {
         };
     }
 
+    /** Java reads digits beyond the type's range as infinity. */
+    private static Number inRange(Number number, String text) {
+        require(!Double.isInfinite(number.doubleValue()) || Character.isLetter(text.charAt(text.length() - 1)));
+        return number;
+    }
+
+    private static BigDecimal decimal(String text) {
+        require(text.length() <= MAX_DIGITS);
+        return new BigDecimal(text);
+    }
+
     private static BigInteger bigInteger(String text) {
-        BigDecimal number = new BigDecimal(text);
+        BigDecimal number = decimal(text);
         require(Math.abs((long) number.scale()) <= MAX_EXPONENT);
         return number.toBigIntegerExact();
     }
@@ -121,7 +135,8 @@ final class TextParsers {
     }
 
     private static ZonedDateTime timestamp(String text) {
-        String iso = text.replace(' ', 'T');
+        String iso =
+                text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-").replace(' ', 'T');
         int time = iso.indexOf('T');
         if (time < 0) {
             return LocalDate.parse(iso).atStartOfDay(ZoneOffset.UTC);
