@@ -1,8 +1,11 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
@@ -14,14 +17,15 @@ import javax.sql.XADataSource;
  * Opens connections with the job's driver. DriverManager would hide that from this class, which another loader has
  * loaded.
  *
- * @param password gives null if there is none
+ * @param password gives null if it is the URL's, or there is none
+ * @param snapshot the id of the snapshot that is read, if there is one
  */
-record Database(JdbcUrl url, Callable<String> password) {
+record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot) {
     private static final String XA_SOURCE = "org.postgresql.xa.PGXADataSource";
 
     Session connect() throws Exception {
         Properties properties = new Properties();
-        Optional.ofNullable(password.call()).ifPresent(secret -> properties.put("password", secret));
+        passwords().forEach(properties::setProperty);
         if (url.isPostgres()) {
             properties.put("reWriteBatchedInserts", "true");
         }
@@ -32,13 +36,32 @@ record Database(JdbcUrl url, Callable<String> password) {
         }
     }
 
+    /** Connects, and begins a transaction in the snapshot if there is one. */
+    Session connectToRead() throws Exception {
+        Session session = connect();
+        return session.handTo(() -> {
+            if (snapshot.isPresent()) {
+                session.connection().setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+                session.connection().setAutoCommit(false);
+                session.execute("SET TRANSACTION SNAPSHOT '" + snapshot.get() + "'");
+            }
+            return session;
+        });
+    }
+
+    private Map<String, String> passwords() throws Exception {
+        Map<String, String> all = new HashMap<>(url.passwords());
+        Optional.ofNullable(password.call()).ifPresent(secret -> all.put("password", secret));
+        return all;
+    }
+
     XAConnection connectXa() throws Exception {
         Class<?> type = Class.forName(XA_SOURCE, true, driver().getClass().getClassLoader());
         XADataSource source = (XADataSource) type.getConstructor().newInstance();
         type.getMethod("setUrl", String.class).invoke(source, url.forDriver());
-        String secret = password.call();
-        if (secret != null) {
-            type.getMethod("setPassword", String.class).invoke(source, secret);
+        for (Map.Entry<String, String> secret : passwords().entrySet()) {
+            type.getMethod("setProperty", String.class, String.class)
+                    .invoke(source, secret.getKey(), secret.getValue());
         }
         try {
             return source.getXAConnection();

@@ -3,6 +3,7 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -30,8 +31,7 @@ public final class Jdbc {
      * @throws IllegalPlan if it is none
      */
     public static Jdbc database(String url) {
-        JdbcUrl parsed = new JdbcUrl(url);
-        return new Jdbc(new Database(parsed, parsed::password));
+        return new Jdbc(new Database(new JdbcUrl(url), () -> null, Optional.empty()));
     }
 
     /**
@@ -39,12 +39,25 @@ public final class Jdbc {
      * arguments.
      */
     public Jdbc password(Callable<String> password) {
-        return new Jdbc(new Database(database.url(), password));
+        return new Jdbc(new Database(database.url(), password, database.snapshot()));
     }
 
     /**
-     * Reads a table in ranges of its key that have equally many rows. Each task reads in a transaction of its own, so
-     * the rows should not change while the job runs. Rows with greater keys may be added; they are not read.
+     * The same database, whose tables are all read as they were at one instant, like {@code pg_dump --snapshot}.
+     *
+     * @param id from PostgreSQL's {@code SELECT pg_export_snapshot()}; a task that starts after the end of that transaction fails the job
+     * @throws IllegalPlan if it is no such id, or the database is not PostgreSQL
+     */
+    public Jdbc snapshot(String id) {
+        if (!database.url().isPostgres() || !id.matches("[0-9A-F-]+")) {
+            throw new IllegalPlan(id + " is no snapshot of " + database.url()
+                    + ". Give what SELECT pg_export_snapshot() returns in PostgreSQL.");
+        }
+        return new Jdbc(new Database(database.url(), database.password(), Optional.of(id)));
+    }
+
+    /**
+     * Reads a table in ranges of its key that have equally many rows. Without a {@link #snapshot}, each task reads in a transaction of its own, as in Spark, so the rows should not change while the job runs. Rows with greater keys may be added; they are not read.
      *
      * @param table a table, a view, or a query in parentheses with an alias
      * @param key a column of whole numbers, unique and never null, best with an index; it gives the records' keys
@@ -56,8 +69,8 @@ public final class Jdbc {
 
     /**
      * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job
-     * adds through one URL appear in one transaction, table after table in the order of the program, if and only if the
-     * job commits.
+     * adds to one database appear in one transaction, table after table in the order of the program, if and only if the
+     * job commits. A job that writes to one database under two host names, or with different parameters, fails before its first task.
      *
      * @throws IllegalPlan if a component cannot be a column, or the database is not PostgreSQL
      */

@@ -1,10 +1,16 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.plan.io.Passwords;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A JDBC URL, which may hold a password. Its {@link #toString} never does. */
 record JdbcUrl(String text) {
@@ -12,7 +18,7 @@ record JdbcUrl(String text) {
     private static final Pattern PARAMETERS = Pattern.compile("(?s)[?;,(:&/][\\w.]+=.*");
 
     private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(jdbc:\\w+:(?://)?).*@");
-    private static final Pattern PASSWORD = Pattern.compile("(?<=[?&])password=([^&]*)&?");
+    private static final Pattern PASSWORD = Pattern.compile("(?<=[?&])((?:ssl)?password)=([^&]*)&?");
 
     JdbcUrl {
         if (!text.matches("(?s)jdbc:\\w+:.*")) {
@@ -29,24 +35,44 @@ record JdbcUrl(String text) {
         return text.startsWith("jdbc:postgresql:");
     }
 
-    /** PostgreSQL's driver logs URLs, so it gets the password separately. */
+    /** PostgreSQL's driver logs URLs, so it gets passwords separately. */
     String forDriver() {
         return isPostgres() ? PASSWORD.matcher(text).replaceAll("") : text;
     }
 
-    /** The password that {@link #forDriver} leaves out, or null. */
-    String password() {
-        Matcher found = PASSWORD.matcher(text);
+    /** The parameters that {@link #forDriver} leaves out: {@code password} and {@code sslpassword}. */
+    Map<String, String> passwords() {
+        Map<String, String> passwords = new HashMap<>();
         try {
-            return isPostgres() && found.find() ? URLDecoder.decode(found.group(1), StandardCharsets.UTF_8) : null;
+            for (Matcher found = PASSWORD.matcher(text); isPostgres() && found.find(); ) {
+                passwords.put(found.group(1), URLDecoder.decode(found.group(2), StandardCharsets.UTF_8));
+            }
+            return passwords;
         } catch (IllegalArgumentException quotesThePassword) {
             throw new IllegalPlan("The password in the URL is not encoded. Write %25 for a percent sign.");
         }
     }
 
+    /**
+     * A URL of PostgreSQL in one spelling, without passwords. Names are not looked up, since each step of a commit must find the same URLs equal.
+     */
+    String canonical() {
+        String[] parts = forDriver().substring("jdbc:postgresql:".length()).split("\\?", 2);
+        String place = parts[0].startsWith("//") ? parts[0].substring(2) : "localhost/" + parts[0];
+        int path = place.indexOf('/') + 1;
+        Map<String, String> parameters = new TreeMap<>(); // the driver takes the last of equal names
+        Stream.of(parts)
+                .skip(1)
+                .flatMap(query -> Stream.of(query.split("&")))
+                .filter(parameter -> !parameter.isEmpty())
+                .forEach(parameter -> parameters.put(parameter.split("=", 2)[0], parameter));
+        return place.substring(0, path).toLowerCase(Locale.ROOT).replaceAll(":5432(?=[,/])", "") + place.substring(path)
+                + "?" + String.join("&", parameters.values());
+    }
+
     /** A driver's message without the URL's parameters. */
     String hiddenIn(String message) {
-        return String.valueOf(message).replace(forDriver(), toString());
+        return Passwords.hiddenIn(String.valueOf(message).replace(forDriver(), toString()));
     }
 
     @Override

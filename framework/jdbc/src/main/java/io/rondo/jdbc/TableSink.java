@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.XAConnection;
 
-/** A table of PostgreSQL as a sink. The tables of one URL share a committer. */
+/** A table of PostgreSQL as a sink. The tables of one URL, however it is spelt, share a committer. */
 record TableSink<R>(Database database, Table<R> table) implements JointSink<Object, R> {
     @Override
     public String name() {
@@ -19,7 +19,7 @@ record TableSink<R>(Database database, Table<R> table) implements JointSink<Obje
 
     @Override
     public Object group() {
-        return database.url();
+        return database.url().canonical();
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */

@@ -43,7 +43,7 @@ record TableSource<R>(Database database, Table<R> table, String key) implements 
 
     @Override
     public List<Keys> splits(long length) throws Exception {
-        try (Session session = database.connect()) {
+        try (Session session = database.connectToRead()) {
             table.columns(session); // refuses a record that does not fit before the job exists
             long rows = session.query(this::count, "SELECT COUNT(*), COUNT(DISTINCT " + key + ") FROM " + table.name())
                     .get(0);
@@ -77,7 +77,7 @@ record TableSource<R>(Database database, Table<R> table, String key) implements 
 
     @Override
     public RecordReader<Long, R> open(Keys split) throws Exception {
-        Session session = database.connect();
+        Session session = database.connectToRead();
         return session.handTo(() -> new TableReader<>(session, this, split));
     }
 }

@@ -3,6 +3,8 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,7 +58,25 @@ final class XaCommitter implements Committer {
         for (StagingTable table : tables) {
             table.create(session);
         }
+        requireOnlyCommitter();
         session.connection().commit();
+    }
+
+    /**
+     * Only the database knows that two URLs lead to it. Their two transactions would not see each other's rows, and could wait for each other's locks.
+     * Each committer leaves a comment on its first staging table, since comments are seen from all schemas and by all users.
+     */
+    private void requireOnlyCommitter() throws SQLException {
+        String comment = "rows of the job " + URLEncoder.encode(marker.job(), StandardCharsets.UTF_8);
+        session.execute("SELECT pg_advisory_xact_lock(hashtext(?))", comment);
+        session.execute("COMMENT ON TABLE " + tables.get(0).name() + " IS '" + comment + "'");
+        if (session.texts("SELECT objoid FROM pg_description WHERE description = ?", comment)
+                        .size()
+                > 1) {
+            throw new IllegalPlan(
+                    "The job writes to this database through another URL too, and its rows must be one transaction."
+                            + " Take all its tables from one Jdbc, and name those of other schemas as schema.table.");
+        }
     }
 
     /**

@@ -2,10 +2,14 @@ package io.rondo.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.JointSink;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +35,7 @@ class JdbcUrlTest {
     void theDriverOfPostgresGetsThePasswordBesideTheUrl() {
         JdbcUrl url = new JdbcUrl("jdbc:postgresql://db/shop?password=a%26b&user=ann");
         assertEquals("jdbc:postgresql://db/shop?user=ann", url.forDriver());
-        assertEquals("a&b", url.password());
+        assertEquals(Map.of("password", "a&b"), url.passwords());
     }
 
     @ParameterizedTest
@@ -43,8 +47,42 @@ class JdbcUrlTest {
                 "jdbc:postgresql://db/shop?password=%secret"
             })
     void aMalformedUrlIsRefusedWithoutBeingQuoted(String text) {
-        assertFalse(assertThrows(IllegalPlan.class, () -> new JdbcUrl(text).password())
+        assertFalse(assertThrows(IllegalPlan.class, () -> new JdbcUrl(text).passwords())
                 .getMessage()
                 .contains("secret"));
+    }
+
+    @Test
+    void thePasswordOfAClientsKeyIsInNoUrlThatTheDriverLogs() {
+        assertEquals(
+                "jdbc:postgresql://db/shop?user=ann",
+                new JdbcUrl("jdbc:postgresql://db/shop?sslpassword=secret&user=ann").forDriver());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:mysql://db/shop?trustCertificateKeyStorePassword=hunter2&user=ann",
+                "jdbc:sqlserver://db;accessToken=hunter2;user=ann",
+                "jdbc:sqlserver://db;clientKeyPassword={a;hunter2}"
+            })
+    void aMessageThatQuotesOneParameterShowsNoSecret(String text) {
+        assertFalse(new JdbcUrl(text)
+                .hiddenIn("Bad parameters: " + text.split("[?;]", 2)[1])
+                .contains("hunter2"));
+    }
+
+    private static Object group(String url) {
+        record Sale(long id) {}
+        return ((JointSink<?, ?>) Jdbc.database("jdbc:postgresql:" + url).table("sales", Sale.class)).group();
+    }
+
+    @Test
+    void spellingsOfOneUrlShareACommitter() {
+        assertEquals(group("//db/shop?user=ann&ssl=true"), group("//DB:5432/shop?ssl=true&password=x&user=ann"));
+        assertEquals(group("shop"), group("//localhost/shop?"));
+        for (String other : List.of("//db/Shop?user=ann", "//db:54321/shop?user=ann", "//db/shop?user=bob")) {
+            assertNotEquals(group("//db/shop?user=ann"), group(other));
+        }
     }
 }

@@ -151,6 +151,34 @@ class JdbcTest {
         assertEquals(List.of("first"), List.of(directory.toFile().list()));
     }
 
+    private void copyWithNotesThrough(String otherUrl) throws Exception {
+        LocalJobRunner.run(
+                (plan, args) -> plan.read(Jdbc.database(url).rows("orders", "id", Sale.class))
+                        .write(sales)
+                        .write(Jdbc.database(otherUrl).table("notes", Sale.class)),
+                1);
+    }
+
+    @Test
+    void twoSpellingsOfAUrlShareOneTransaction() throws Exception {
+        copyWithNotesThrough(url.replace("sslmode=disable&", "") + "&sslmode=disable&sslpassword=unused");
+        assertEquals(3000, count("notes"));
+    }
+
+    @Test
+    void aSecondWayIntoOneDatabaseIsRefusedAtTheReservation() {
+        String otherSchema = server.newSchema("other");
+        Postgres.sql(otherSchema, "CREATE TABLE notes (id bigint, country text)");
+        for (String other : List.of(otherSchema, url.replace("127.0.0.1", "localhost"))) {
+            assertSays(
+                    "through another URL too",
+                    assertThrows(IllegalPlan.class, () -> copyWithNotesThrough(other))
+                            .getMessage());
+            assertEquals(List.of(), Postgres.leftovers(other));
+        }
+        assertEquals(0, count("sales"));
+    }
+
     @Test
     void theCommandTakesTheDriverFromLibjars() throws Exception {
         Map<Boolean, String> classes = Stream.of(
@@ -189,6 +217,22 @@ class JdbcTest {
         assertEquals(
                 List.of(),
                 rowsOfSplits(database.rows("(SELECT * FROM orders WHERE country = 'BE') b", "id", Sale.class)));
+    }
+
+    @Test
+    void allSplitsReadOneSnapshotAsLongAsItIsHeld() throws Exception {
+        try (Connection holder = DriverManager.getConnection(url)) {
+            holder.setAutoCommit(false);
+            String id = Postgres.sql(holder, "SELECT pg_export_snapshot()").get(0);
+            var orders = Jdbc.database(url).snapshot(id).rows("orders", "id", Sale.class);
+            sql("DELETE FROM orders WHERE id % 2 = 0");
+            assertEquals(List.of(1000, 1000, 1000), rowsOfSplits(orders));
+            holder.commit();
+            assertSays(
+                    "snapshot",
+                    assertThrows(IllegalPlan.class, () -> rowsOfSplits(orders)).getMessage());
+        }
+        assertThrows(IllegalPlan.class, () -> Jdbc.database(url).snapshot("1'; DROP TABLE orders; --"));
     }
 
     private static <S extends Split> List<Integer> rowsOfSplits(Source<Long, Sale, S> source) throws Exception {

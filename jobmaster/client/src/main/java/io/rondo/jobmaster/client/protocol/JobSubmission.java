@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.plan.io.Passwords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -132,20 +133,15 @@ public record JobSubmission(
                 key,
                 key.matches("(?is).*(secret|passw|pwd|token|credential|(access|api|private).?key).*")
                         ? "***"
-                        : withoutPassword(value)));
+                        : Passwords.hiddenIn(value)));
         return shown;
-    }
-
-    private static String withoutPassword(String word) {
-        return word.replaceAll("(?is)(password=|pwd=).*", "$1***")
-                .replaceAll("(://[^/:@]*:|^jdbc:oracle:\\w+:\\w+/)[^/]*@", "$1***@");
     }
 
     /** The program's class, arguments and content-addressed jars. */
     public record ProgramCode(String programClass, List<String> arguments, List<Artifact> jars) {
         /** The arguments for people to read: without the passwords of URLs, and of words like {@code password=…}. */
         public List<String> shownArguments() {
-            return arguments.stream().map(JobSubmission::withoutPassword).toList();
+            return arguments.stream().map(Passwords::hiddenIn).toList();
         }
     }
 

@@ -1,0 +1,20 @@
+package io.rondo.plan.io;
+
+import java.util.regex.Pattern;
+
+/** Finds what looks like a password in the arguments of jobs and the messages of other systems. */
+public final class Passwords {
+    /** Systems differ in where a value ends, so all that follows the name is taken. */
+    private static final Pattern NAMED =
+            Pattern.compile("(?is)((?:password\\d?|passwd|pwd|passphrase|secret|token|credentials?|signature|\\bsig"
+                    + "|(?:api|access|account|private|secret)[_.-]?key)\\s*=).*");
+
+    private static final Pattern BEFORE_HOST = Pattern.compile("(://[^/:@]*:|jdbc:oracle:\\w+:\\w+/)[^/]*@");
+
+    private Passwords() {}
+
+    /** The text with stars for the passwords of URLs, and for values such as {@code sslpassword=…} and {@code token=…}. */
+    public static String hiddenIn(String text) {
+        return BEFORE_HOST.matcher(NAMED.matcher(text).replaceFirst("$1***")).replaceAll("$1***@");
+    }
+}
