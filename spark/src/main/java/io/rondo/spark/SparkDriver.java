@@ -1,5 +1,6 @@
 package io.rondo.spark;
 
+import java.nio.file.StandardCopyOption;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -53,7 +54,11 @@ final class SparkDriver implements AutoCloseable {
         if (onOneMachine(master)) { // as all of Rondo, it then listens to no other machine
             conf.setIfMissing("spark.driver.host", "127.0.0.1").setIfMissing("spark.ui.enabled", "false");
         }
-        Thread thread = Thread.currentThread();
+        if (master.matches("local(\\[.*])?")) {
+// Spark's ports deserialise what any user of this machine sends. For these masters it makes up the secret itself.
+conf.setIfMissing("spark.authenticate", "true");
+}
+Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(SPARK_LOADER);
         try {
@@ -105,7 +110,10 @@ final class SparkDriver implements AutoCloseable {
             return;
         }
         try {
-            Files.copy(LocalStorage.path(artifact.uri()), copy);
+            // A copy that fails halfway must not pass for the file in the next job.
+Path partial = shipped.resolve("partial");
+Files.copy(LocalStorage.path(artifact.uri()), partial, StandardCopyOption.REPLACE_EXISTING);
+Files.move(partial, copy);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

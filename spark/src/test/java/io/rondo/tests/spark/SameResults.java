@@ -1,4 +1,5 @@
 package io.rondo.tests.spark;
+import org.apache.spark.SparkEnv;
 
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
@@ -41,7 +42,8 @@ final class SameResults implements Workflow {
 
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
-        formatsPassThroughAFileSystemOfHadoop(jobs);
+        require(true, SparkEnv.get().securityManager().isAuthenticationEnabled());
+formatsPassThroughAFileSystemOfHadoop(jobs);
         programsSeeRondosKryo(jobs);
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
