@@ -187,7 +187,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     @Override
     public <O> Dataset<K, V> top(int count, Function1<? super V, O> order) {
         Flow top = WholeDatasetSteps.top(use("top", order), count, (Function1<Object, Object>) order);
-        return resizable(partitions -> top);
+        return resizable(partitions -> {
+            if (partitions > 1) {
+                throw new IllegalPlan("top leaves its records in one part file, not in " + partitions
+                        + ". Leave out reducers, or put sortedBy between the two.");
+            }
+            return top;
+        });
     }
 
     private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {

@@ -69,6 +69,9 @@ class PlansTest {
     static Stream<Arguments> refusedChains() {
         return Stream.of(
                 refused(rows -> rows.combine(ADD).fold(ADD), "fold" + ONE_FOLD),
+                refused(
+                        rows -> rows.top(5, count -> count).reducers(3).records(),
+                        "top leaves its records in one part file, not in 3. Leave out reducers, or put sortedBy between the two."),
                 refused(rows -> rows.combine(ADD).combine(ADD).reduce(SUM), "combine" + ONE_FOLD),
                 refused(
                         rows -> rows.partitionBy(FIRST).partitionBy(FIRST).reduce(SUM),
