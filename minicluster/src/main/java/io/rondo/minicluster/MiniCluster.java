@@ -14,6 +14,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.security.Secrets;
+import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
 import io.rondo.client.engine.ClusterEngine;
@@ -249,13 +250,13 @@ public final class MiniCluster implements AutoCloseable {
     /**
      * Runs a job to its end, like {@code bin/submit}.
      *
-     * @throws JobFailed if it does not succeed, with what {@code bin/submit} prints
+     * @throws TestJobFailed if it does not succeed, with what {@code bin/submit} prints
      * @throws RondoException if the job is refused, for example because its output exists
      */
     public JobStatus run(TestJob job) {
         JobStatus end = outcome(job);
         if (end.state() != JobState.SUCCEEDED) {
-            throw new JobFailed(end);
+            throw new TestJobFailed(end);
         }
         return end;
     }
@@ -296,7 +297,7 @@ public final class MiniCluster implements AutoCloseable {
             return (job.overwrite() ? submission.overwrite() : submission)
                     .submit()
                     .id();
-        } catch (io.rondo.client.JobFailed e) {
+        } catch (JobFailed e) {
             throw e.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -16,8 +16,8 @@ import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.error.RondoException;
-import io.rondo.minicluster.JobFailed;
 import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.TestJobFailed;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -229,7 +229,8 @@ class OracleTest {
                 missing,
                 assertThrows(NoSuchElementException.class, () -> LocalJobRunner.run(without))
                         .getMessage());
-        String shown = assertThrows(JobFailed.class, () -> cluster.run(without)).getMessage();
+        String shown =
+                assertThrows(TestJobFailed.class, () -> cluster.run(without)).getMessage();
         assertTrue(shown.contains(missing) && shown.contains("Known$OfFile.setup(OracleTest.java:"), shown);
     }
 
@@ -270,7 +271,7 @@ class OracleTest {
         String file = Files.writeString(directory.resolve("in"), "rome bad\nlondon two\n")
                 .toString();
         String output = directory.resolve("out").toString();
-        assertThrows(JobFailed.class, () -> cluster.run(Swallowing.class, 1, file, output));
+        assertThrows(TestJobFailed.class, () -> cluster.run(Swallowing.class, 1, file, output));
         assertThrows(AssertionError.class, () -> LocalJobRunner.run(new Swallowing(), 1, file, output));
     }
 }
