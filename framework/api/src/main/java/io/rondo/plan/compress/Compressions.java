@@ -91,6 +91,12 @@ public final class Compressions {
         return name.equals("none") ? Optional.empty() : Optional.of((Compression) load(name));
     }
 
+    /** Whether a failure comes from the lack of zstd's native library, which rondo-client leaves out for its size. */
+    public static boolean lacksLibrary(Throwable failure) {
+        return failure instanceof NoClassDefFoundError
+                && String.valueOf(failure.getMessage()).startsWith("com/github/luben/zstd/");
+    }
+
     private static Decompression load(String name) {
         if (name.equals("gzip")) {
             return new Gzip();

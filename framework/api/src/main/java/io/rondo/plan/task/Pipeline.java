@@ -175,7 +175,7 @@ public final class Pipeline implements AutoCloseable {
         } else if (operation instanceof Operation.Measure measure) {
             return new TableSize(measure.format(), graph.sizes().broadcastLimit());
         } else if (operation instanceof Operation.Sample sample) {
-            return new KeyReservoir(sample, host.context().task(), stage.tasks());
+            return new SamplingMapper(sample, host.context().task(), stage.tasks());
         } else if (operation instanceof Operation.Pack pack) {
             Integer partition = (int) ((long) host.context().task() * pack.partitions() / stage.tasks());
             return (key, value, out) -> out.emit(partition, new Pair(key, value));

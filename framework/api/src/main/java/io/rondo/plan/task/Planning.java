@@ -8,7 +8,7 @@ import io.rondo.plan.stage.StageGraph;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes what {@link TableSize} or {@link KeyReservoir} have emitted in all tasks, and makes a choice. */
+/** Takes what {@link TableSize} or {@link SamplingMapper} have emitted in all tasks, and makes a choice. */
 final class Planning implements Emitter<Object, Object> {
     /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;

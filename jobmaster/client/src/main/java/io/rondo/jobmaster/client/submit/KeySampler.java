@@ -3,12 +3,14 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.shuffle.KeyRanges;
+import io.rondo.plan.shuffle.KeySample;
 import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
@@ -28,6 +30,9 @@ import java.util.function.Function;
 final class KeySampler {
     private static final int MAX_SPLITS = 16;
     private static final int RECORDS = 40_000;
+
+    /** The steps may make any number of keys of each record. */
+    private static final int MAX_KEYS = 200_000;
 
     private final Function<String, Storage> storages;
     private final List<List<InputSplit>> splits;
@@ -77,7 +82,7 @@ final class KeySampler {
             }
         }
         List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
-        SamplingHost host = new SamplingHost(context, new KeySample());
+        SamplingHost host = new SamplingHost(context, new KeySample(MAX_KEYS, 0));
         int chosen = Math.min(MAX_SPLITS, tasks.size());
         for (int i = 0; i < chosen; i++) {
             MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
@@ -95,6 +100,9 @@ final class KeySampler {
             } catch (RondoException e) {
                 throw e;
             } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+                if (Compressions.lacksLibrary(e)) {
+                    return List.of(); // the workers have it
+                }
                 throw failed(e);
             }
         }

@@ -6,12 +6,12 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.shuffle.KeySample;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.task.StrictEmitter;
 import io.rondo.plan.task.TaskHost;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /**
  * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else.
@@ -20,10 +20,7 @@ record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
         Codec<Object> keys = shuffle.format().keys();
-        return new StrictEmitter<>((key, value) -> {
-            byte[] encoded = keys.encode(key);
-            sample.add(Arrays.copyOf(encoded, keys.groupLength(encoded, 0, encoded.length)));
-        });
+        return new StrictEmitter<>((key, value) -> sample.add(key, keys));
     }
 
     @Override
