@@ -27,6 +27,14 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-formats</artifactId>
+      <!-- Only store and collect need it; who calls them adds it, with its libraries. -->
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Only daemons talk to ZooKeeper. -->
     <dependency>
@@ -59,6 +67,13 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-compression</artifactId>
       <scope>runtime</scope>
+      <!-- Files are split without it, and tasks then take the samples. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.luben</groupId>
+          <artifactId>zstd-jni</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -68,19 +83,47 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>no-daemons</id>
+            <id>stays-small</id>
             <goals>
               <goal>enforce</goal>
             </goals>
             <configuration>
               <rules>
                 <bannedDependencies>
+                  <message>Services embed rondo-client, so it stays small: exclude the library, or weigh it and list it.</message>
                   <excludes>
-                    <exclude>io.rondo:rondo-coordination</exclude>
-                    <exclude>org.apache.zookeeper</exclude>
-                    <exclude>io.prometheus</exclude>
-                    <exclude>org.apache.hadoop</exclude>
+                    <exclude>*</exclude>
                   </excludes>
+                  <includes>
+                    <include>*:*:*:*:test</include>
+                    <include>io.rondo:rondo-api</include>
+                    <include>io.rondo:rondo-base</include>
+                    <include>io.rondo:rondo-compression</include>
+                    <include>io.rondo:rondo-dfs-client</include>
+                    <include>io.rondo:rondo-formats</include>
+                    <include>io.rondo:rondo-jobmaster-client</include>
+                    <include>io.rondo:rondo-kryo</include>
+                    <include>io.grpc</include>
+                    <include>io.netty:*:[4,)</include>
+                    <include>io.perfmark</include>
+                    <include>com.google.android</include>
+                    <include>com.google.code.*</include>
+                    <include>com.google.errorprone</include>
+                    <include>com.google.guava</include>
+                    <include>com.google.j2objc</include>
+                    <include>com.google.protobuf</include>
+                    <include>org.codehaus.mojo</include>
+                    <include>org.jspecify</include>
+                    <include>org.slf4j:slf4j-api</include>
+                    <include>com.dynatrace.hash4j</include>
+                    <include>com.esotericsoftware</include>
+                    <include>org.objenesis</include>
+                    <include>org.apache.commons:commons-compress</include>
+                    <include>org.apache.commons:commons-lang3</include>
+                    <include>commons-codec</include>
+                    <include>commons-io</include>
+                    <include>org.tukaani</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -60,6 +60,7 @@ class JobRunner implements Jobs {
 
     @Override
     public <K, V> StoredFiles<K, V> store(Query<K, V> query) throws JobFailed, InterruptedException {
+        requireFormats();
         String output = connection.call(temporary::next);
         try {
             LambdaProgram program = new LambdaProgram();
@@ -71,6 +72,18 @@ class JobRunner implements Jobs {
         } catch (JobFailed | InterruptedException e) {
             temporary.abandon(output);
             throw e;
+        }
+    }
+
+    private static void requireFormats() throws JobFailed, InterruptedException {
+        try {
+            Class.forName("io.rondo.formats.avro.StoredRecords");
+        } catch (ClassNotFoundException e) {
+            throw JobFailed.of(
+                    null,
+                    RondoException.user(
+                            "formats-missing",
+                            "store and collect keep records as Avro files. Add io.rondo:rondo-formats to the dependencies."));
         }
     }
 
