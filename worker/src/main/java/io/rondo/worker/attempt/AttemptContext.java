@@ -2,11 +2,16 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
+import io.rondo.api.io.RecordReader;
+import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.submit.SideInputs;
 import io.rondo.plan.CounterLimits;
 import io.rondo.plan.CounterNames;
 import io.rondo.worker.resources.AttemptTimer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,11 +24,13 @@ final class AttemptContext implements TaskContext {
     private final AttemptOutputs outputs;
     private final Map<String, Count> counters = new TreeMap<>();
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
+    private final Storages storages;
     private String input = "";
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs) {
+    AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs, Storages storages) {
+        this.storages = storages;
         this.attempt = attempt;
         this.id = attempt.id();
         this.code = code;
@@ -84,6 +91,11 @@ final class AttemptContext implements TaskContext {
     @Override
     public Map<String, String> settings() {
         return code.submission().settings();
+    }
+
+    @Override
+    public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
+        return SideInputs.read(side, storages::of, this::progress);
     }
 
     @Override

@@ -66,7 +66,7 @@ final class TaskAttempt implements TaskHost {
         this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
         this.outputs =
                 new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
-        this.context = new AttemptContext(attempt, code, outputs);
+        this.context = new AttemptContext(attempt, code, outputs, services.storages());
     }
 
     Report run() throws Exception {

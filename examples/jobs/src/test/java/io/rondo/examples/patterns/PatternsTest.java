@@ -12,16 +12,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.KeyValue;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
 import io.rondo.client.Job;
 import io.rondo.client.Progress;
 import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
+import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.model.StoreUri;
 import io.rondo.examples.patterns.SampleData.Visit;
 import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Parquet;
+import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -32,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each pattern runs in several tasks, and gives what plain Java gives. */
+/** Each pattern runs in several tasks on the store, and gives what plain Java gives. */
 @MiniClusterTest(
         workers = 2,
         settings = {"rondo.split-size=12k", "rondo.reducers=2"})
@@ -47,8 +54,8 @@ class PatternsTest {
     private static final long SEED = Long.getLong("rondo.seed", 22);
     private static final SampleData DATA = new SampleData(new Random(SEED));
 
-    @TempDir
-    Path directory;
+    private final String directory = "rondo:/" + UUID.randomUUID() + "/";
+    private FileStore store;
 
     private Rondo rondo;
     private String visits;
@@ -63,13 +70,14 @@ class PatternsTest {
     }
 
     @BeforeEach
-    void writeInputs(Rondo client) throws IOException {
+    void writeInputs(Rondo client, MiniCluster cluster) throws IOException {
+        store = cluster.store();
         rondo = client;
         visits = file("visits.csv", DATA.visitLines());
         users = file("users.csv", DATA.userLines());
         documents = file("documents", DATA.documentLines());
-        out = directory.resolve("out").toString();
-        secondOut = directory.resolve("second").toString();
+        out = directory + "out";
+        secondOut = directory + "second";
     }
 
     @Test
@@ -236,6 +244,17 @@ class PatternsTest {
     }
 
     @Test
+    void theLocalRunnerMergesPartsInTheOrderOfAJob(@TempDir Path local) throws Exception {
+        Path left = Files.createDirectory(local.resolve("left"));
+        Files.writeString(left.resolve("part-r-00000"), "😀\thome\n");
+        Files.writeString(local.resolve("part-r-00000"), "ｱ\tJP\n😀\tNL\n");
+        assertEquals(
+                "😀\thome\tNL\n",
+                LocalJobRunner.run(TestJob.of(CompositeJoin.class, left, local, local.resolve("out"), 1))
+                        .text("main"));
+    }
+
+    @Test
     void theCartesianProductHasEachPair() throws Exception {
         run(CartesianProduct.class, visits, users, out);
         assertLines(DATA.visitLines().flatMap(visit -> DATA.userLines().map(user -> visit + "\t" + user)), out);
@@ -370,12 +389,16 @@ class PatternsTest {
     }
 
     private String file(String name, Stream<String> lines) throws IOException {
-        return Files.write(directory.resolve(name), lines.toList()).toString();
+        byte[] text = lines.collect(joining("\n", "", "\n")).getBytes(StandardCharsets.UTF_8);
+        try (var file = store.create(StoreUri.path(directory + name), false)) {
+            file.write(text, 0, text.length);
+        }
+        return directory + name;
     }
 
     private String partitioned(String name, Stream<String> rows) throws Exception {
         String from = file(name + ".tsv", rows);
-        String to = directory.resolve(name).toString();
+        String to = directory + name;
         rondo.run(plan -> plan.read(KeyValue.text(from)).byKey().write(Text.table(to)));
         return to;
     }
@@ -418,33 +441,31 @@ class PatternsTest {
         return singleQuoted.replace('\'', '"');
     }
 
-    private static List<Path> parts(String output) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(output))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("part-"))
-                    .sorted()
-                    .toList();
-        }
+    private List<String> parts(String output) {
+        return store.list(StoreUri.path(output)).stream()
+                .map(file -> file.path())
+                .filter(path -> path.contains("/part-"))
+                .sorted()
+                .toList();
     }
 
-    private static List<String> lines(String output) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (Path part : parts(output)) {
-            lines.addAll(Files.readAllLines(part));
-        }
-        return lines;
+    private List<String> lines(String output) {
+        return parts(output).stream()
+                .flatMap(part -> new String(store.readAll(part), StandardCharsets.UTF_8).lines())
+                .toList();
     }
 
-    private static Map<String, String> readTable(String output) throws IOException {
+    private Map<String, String> readTable(String output) {
         return lines(output).stream().map(line -> line.split("\t", 2)).collect(toMap(row -> row[0], row -> row[1]));
     }
 
-    private static void assertLines(Stream<?> inAnyOrder, String output) throws IOException {
+    private void assertLines(Stream<?> inAnyOrder, String output) {
         List<String> expected = inAnyOrder.map(String::valueOf).sorted().toList();
         assertFalse(expected.isEmpty());
         assertEquals(expected, lines(output).stream().sorted().toList());
     }
 
-    private static void assertNumbers(Map<String, Double> expected, String output) throws IOException {
+    private void assertNumbers(Map<String, Double> expected, String output) {
         Map<String, String> found = readTable(output);
         assertEquals(expected.keySet(), found.keySet());
         expected.forEach((key, number) -> assertEquals(number, Double.parseDouble(found.get(key)), 1e-9, key));

@@ -2,16 +2,22 @@ package io.rondo.jobmaster.client.local;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
+import io.rondo.api.io.RecordReader;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.submit.SideInputs;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.LocalEngine;
 import io.rondo.plan.local.TaskThread;
+import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.StrictEmitter;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The context that user code gets in a local run. */
 final class LocalContext implements TaskContext {
@@ -22,6 +28,7 @@ final class LocalContext implements TaskContext {
     private final KeptCounters counters;
     private final TaskThread thread = new TaskThread();
     private final Map<String, StrictEmitter<Object, Object>> named = new TreeMap<>();
+    private final Function<String, Storage> storages;
     private String input = "";
     private long offset;
 
@@ -30,7 +37,9 @@ final class LocalContext implements TaskContext {
             LocalEngine.Job job,
             Map<String, String> settings,
             TaskOutputs outputs,
-            KeptCounters counters) {
+            KeptCounters counters,
+            Function<String, Storage> storages) {
+        this.storages = storages;
         this.id = id;
         this.job = job;
         this.settings = settings;
@@ -66,6 +75,11 @@ final class LocalContext implements TaskContext {
     @Override
     public Map<String, String> settings() {
         return settings;
+    }
+
+    @Override
+    public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
+        return SideInputs.read(side, storages, this::progress);
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class LocalJobEngine implements LocalEngine {
                     Settings.of(Map.of()),
                     job.overwrite());
             JobPlanner planner = new JobPlanner(this::storage, new PathResolution(true));
-            return new LocalRun(job, planner.plan(request, output -> {}), files).run();
+            return new LocalRun(job, planner.plan(request, output -> {}), this::storage).run();
         }
     }
 

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task
@@ -48,7 +49,7 @@ import java.util.UUID;
 final class LocalRun {
     private final LocalEngine.Job job;
     private final JobPlanner.PlannedJob planned;
-    private final Storage files;
+    private final Function<String, Storage> storages;
     private final KeptCounters counters = new KeptCounters();
     private final LocalOutputs results;
     private final List<Map<Integer, String>> receipts = new ArrayList<>();
@@ -59,10 +60,10 @@ final class LocalRun {
 
     private final BitSet skipped = new BitSet();
 
-    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Storage files) {
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
         this.job = job;
         this.planned = planned;
-        this.files = files;
+        this.storages = storages;
         this.results = new LocalOutputs("local-" + UUID.randomUUID(), planned, new TreeMap<>());
     }
 
@@ -107,7 +108,7 @@ final class LocalRun {
             this.task = task;
             this.outputs = new TaskOutputs(graph, stage, task, results);
             AttemptId id = new AttemptId("local", new StageNumbers(graph).of(stage), task, 0);
-            this.context = new LocalContext(id, job, planned.settings(), outputs, counters);
+            this.context = new LocalContext(id, job, planned.settings(), outputs, counters, storages);
         }
 
         void run() throws Exception {
@@ -132,7 +133,8 @@ final class LocalRun {
         }
 
         private void read(InputSplit split, Pipeline pipeline) throws Exception {
-            try (SplitReader reader = SplitReader.of(graph.plan(), split, files::open)) {
+            try (SplitReader reader = SplitReader.of(
+                    graph.plan(), split, slice -> storages.apply(slice.uri()).open(slice))) {
                 while (reader.next()) {
                     context.at(reader.input(), reader.offset());
                     BorrowedView<?> key = BorrowedView.of(reader.key());

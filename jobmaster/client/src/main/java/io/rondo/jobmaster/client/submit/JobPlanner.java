@@ -99,7 +99,8 @@ public final class JobPlanner {
         if (foldBuffer == 0 && paths.local()) {
             foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
         }
-        KeySampler sampler = new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files()));
+        KeySampler sampler =
+                new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         try {
             return StageGraph.of(
                     plan,

@@ -2,19 +2,26 @@ package io.rondo.jobmaster.client.submit;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
+import io.rondo.api.io.RecordReader;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The context of a mapper that runs on a sample: its counters and named outputs are discarded. */
 final class SamplingContext implements TaskContext {
     private final Map<String, String> settings;
     private final List<Path> files;
+    private final Function<String, Storage> storages;
     private String input = "";
     private long offset;
 
-    SamplingContext(Map<String, String> settings, List<Path> files) {
+    SamplingContext(Map<String, String> settings, List<Path> files, Function<String, Storage> storages) {
+        this.storages = storages;
         this.settings = settings;
         this.files = files;
     }
@@ -75,6 +82,11 @@ final class SamplingContext implements TaskContext {
     @Override
     public <K, V> Emitter<K, V> output(String name) {
         return (key, value) -> {};
+    }
+
+    @Override
+    public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
+        return SideInputs.read(side, storages, this::progress);
     }
 
     @Override
