@@ -42,7 +42,7 @@ final class SameResults implements Workflow {
 
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
-        require(true, SparkEnv.get().securityManager().isAuthenticationEnabled());
+        require(true, SparkEnv.get().conf().getBoolean("spark.authenticate", false));
 formatsPassThroughAFileSystemOfHadoop(jobs);
         programsSeeRondosKryo(jobs);
         aPartitionMayBeLargerThanItsMemory(jobs);
