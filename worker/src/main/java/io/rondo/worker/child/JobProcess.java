@@ -102,7 +102,9 @@ final class JobProcess {
             Running one = new Running(
                     attempt,
                     new AttemptOutput(
-                            begin.job(), begin.submission().user(), (bytes, offset, length) -> sendPrinted(attempt.id(), bytes, offset, length)));
+                            begin.job(),
+                            begin.submission().user(),
+                            (bytes, offset, length) -> sendPrinted(attempt.id(), bytes, offset, length)));
             running.put(attempt.id(), one);
             threads.execute(() -> run(assignment, one));
         } else if (message instanceof ToChild.Cancel cancel) {

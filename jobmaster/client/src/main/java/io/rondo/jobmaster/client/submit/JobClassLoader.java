@@ -51,6 +51,11 @@ public final class JobClassLoader extends URLClassLoader {
                                         ? "org/slf4j/impl/StaticLoggerBinder.class"
                                         : SERVICES + "org.slf4j.spi.SLF4JServiceProvider")
                         == null;
+        if (findResource("org/apache/logging/log4j/Logger.class") != null) {
+            // Log4j 2 would drop all but errors while another task's thread configures it, and without its core.
+            System.getProperties().putIfAbsent("org.apache.logging.log4j.level", "INFO");
+            System.getProperties().putIfAbsent("org.apache.logging.log4j.simplelog.level", "INFO");
+        }
         if (findResource(SERVICES + "java.sql.Driver") != null) {
             registerDrivers();
         }

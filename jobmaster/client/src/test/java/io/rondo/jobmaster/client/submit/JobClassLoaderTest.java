@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests whether a job's classes and resources come from its jars or from the engine. */
 class JobClassLoaderTest {
@@ -137,6 +138,23 @@ class JobClassLoaderTest {
             assertSame(Program.class, job.loadClass(Program.class.getName()));
             assertSame(java.sql.Driver.class, job.loadClass("java.sql.Driver"));
             assertSame(javax.xml.parsers.DocumentBuilder.class, job.loadClass("javax.xml.parsers.DocumentBuilder"));
+        }
+    }
+
+    @Test
+    void aJobsOwnSlf4jIsUsedOnlyIfItHasAProvider() throws Exception {
+        List<URL> jars = List.of(
+                LoggerFactory.class.getProtectionDomain().getCodeSource().getLocation(),
+                directory.toUri().toURL());
+        try (JobClassLoader job = new JobClassLoader(jars, getClass().getClassLoader())) {
+            assertSame(LoggerFactory.class, job.loadClass(LoggerFactory.class.getName()));
+        }
+        Files.writeString(
+                Files.createDirectories(directory.resolve("META-INF/services"))
+                        .resolve("org.slf4j.spi.SLF4JServiceProvider"),
+                "Own");
+        try (JobClassLoader job = new JobClassLoader(jars, getClass().getClassLoader())) {
+            assertSame(job, job.loadClass(LoggerFactory.class.getName()).getClassLoader());
         }
     }
 }
