@@ -91,6 +91,7 @@ class AlertsTest {
                     () -> prometheus.isReady()
                             && prometheus.finds("sum(rondo_healthy) == "
                                     + room.cluster().processes().size()));
+            long allScraped = System.nanoTime(); // the first scrape loads classes, and may time out on a busy machine
             List<Thread> clients = startClients();
             closer.add(() -> over = true);
 
@@ -107,7 +108,7 @@ class AlertsTest {
             }
             assertEquals(
                     Set.of(instance("storage-0")),
-                    prometheus.labels("min_over_time(up[1h]) == 0", "instance"),
+                    prometheus.labels("min_over_time(up[" + secondsSince(allScraped) + "s]) == 0", "instance"),
                     "only the killed daemon misses a scrape");
         }
         assertEquals(Set.of(), unexpected);
