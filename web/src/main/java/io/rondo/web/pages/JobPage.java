@@ -148,7 +148,9 @@ record JobPage(JobProfile job) {
     }
 
     private static Html finding(Finding finding) {
-        boolean ofStage = !finding.stage().isEmpty() && finding.cause() != Finding.Cause.SLOW_WORKER;
+        boolean ofStage = !finding.stage().isEmpty()
+                && finding.cause() != Finding.Cause.SLOW_WORKER
+                && finding.cause() != Finding.Cause.WASTED_ATTEMPTS;
         return notice(
                 "warning",
                 tag("h3", finding.cause().title(), " ", muted("up to ", duration(finding.millis()))),

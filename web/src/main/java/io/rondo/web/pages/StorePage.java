@@ -183,7 +183,7 @@ final class StorePage {
                 : tag(selector)
                         .with("r", radius)
                         .with("pathLength", whole)
-                        .with("stroke-dasharray", length + " " + whole)
+                        .with("stroke-dasharray", (length - length / 100) + " " + whole)
                         .with("stroke-dashoffset", -start);
     }
 

@@ -35,6 +35,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     /** The first task of a process may take so much longer than later ones. */
     private static final long WARM_UP_MILLIS = 5_000;
 
+    private static final long MIN_SPILLED_BYTES = 1 << 20;
     private static final int MANY_FILES = 100;
     private static final long SMALL_FILE_BYTES = 256 << 10;
     private static final int MANY_TASKS = 200;
@@ -145,7 +146,8 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                         Cause.SLOW_TASK,
                         cost,
                         evidence,
-                        "Read the log of " + task.attempt().name() + ": some records may be costly, or " + task.worker()
+                        "Read the log of " + task.attempt().name()
+                                + ": its start or some of its records may be costly, or " + task.worker()
                                 + " may have been busy.");
     }
 
@@ -204,8 +206,8 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     private Optional<Finding> spilling() {
         long spilled = stage.counter(AttemptRun.SPILLED_BYTES);
         long sorted = readsPartitions() ? stage.bytes().sum() : stage.counter("rondo.map-output-bytes");
-        if (spilled <= sorted / 2) {
-            return Optional.empty(); // most of the merging was in memory
+        if (spilled <= sorted / 2 || spilled < MIN_SPILLED_BYTES * stage.finished()) {
+            return Optional.empty(); // the merging was mostly in memory, or that of many tiny segments
         }
         double share = WorkKind.SPILLING.share(stage) + WorkKind.MERGING.share(stage);
         return found(

@@ -184,6 +184,8 @@ class DiagnosisTest {
 
     @Test
     void mergingCountsAsSpillingOnlyIfSpillsWentToDisk() {
+        assertHealthy(maps(
+                8, new Cost(5_000, 9_000, Map.of(AttemptRun.SPILLED_BYTES, 9_000L, "rondo.map-merging-ms", 3_000L))));
         assertOnly(
                 Cause.SPILLING,
                 "512 MiB to disk in 80 spills",
