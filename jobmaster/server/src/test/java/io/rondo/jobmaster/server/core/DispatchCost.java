@@ -10,18 +10,20 @@ final class DispatchCost {
     private DispatchCost() {}
 
     public static void main(String[] args) {
-        measure(1, 1, 5, 60_000);
-        measure(1, 2, 5, 60_000);
-        measure(1_000, 1, 5_000, 60_000);
-        measure(1_000, 100, 5_000, 60_000);
+        measure(1, 1, 5, 15_000);
+        measure(1, 2, 5, 15_000);
+        measure(1_000, 1, 5_000, 30_000);
+        measure(1_000, 100, 5_000, 30_000);
     }
 
     private static void measure(int workers, int people, int taskMillis, int millis) {
-        BusyCluster cluster = new BusyCluster(1, workers, 4);
+        BusyCluster cluster = new BusyCluster(1, 0, 0);
         for (int person = 0; person < people; person++) {
             cluster.submit("p" + person, "", 100_000, 1, taskMillis);
         }
-        cluster.pass(millis);
+        cluster.pass(100);
+cluster.addWorkers(workers, 4); // each submission would wake all of them
+cluster.pass(millis);
         long nanos =
                 LongStream.generate(cluster::replayNanos).limit(REPLAYS).min().orElseThrow();
         System.out.printf(

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How people share a {@link BusyCluster}. All times are simulated. {@code -Drondo.seed=N} gives another history. */
 class FairSharesTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
-    private static final int MINUTE = 60_000;
+    private static final int PEOPLE = Integer.getInteger("rondo.people", 8);
+private static final int MINUTE = 60_000;
 
     private BusyCluster cluster;
 
@@ -49,18 +50,21 @@ class FairSharesTest {
         assertTrue(millis <= bound, millis + " ms instead of " + bound);
     }
 
-    /** The first person has all slots when the others come. The ten minutes begin when those tasks have ended. */
+    /**
+     * There are ten workers for each person; {@code -Drondo.people=100} gives the figures of docs/queues.md. The first
+     * person has all slots when the others come, and the ten minutes begin when those tasks have ended.
+     */
     @Test
-    void aHundredPeopleGetTheirSharesOfAThousandWorkersAndNobodyStarves() {
-        start(1_000, 4);
+    void manyPeopleGetTheirSharesAndNobodyStarves() {
+        start(10 * PEOPLE, 4);
         Map<String, Integer> shares = new HashMap<>();
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < PEOPLE; i++) {
             shares.put("p" + i, 1 + i % 4);
             cluster.send(set("user.p" + i + " share=" + shares.get("p" + i)));
         }
         List<Run> first = new ArrayList<>(List.of(cluster.submit("p0", "", 50_000, 10, 20_000)));
         cluster.pass(10_000);
-        for (int i = 1; i < 100; i++) {
+        for (int i = 1; i < PEOPLE; i++) {
             int taskMillis = 5_000 + cluster.simulation.below(55_000);
             first.add(cluster.submit("p" + i, "", 20_000, 10, taskMillis));
             for (int more = i % 25 == 0 ? 20 : 0; more > 0; more--) {
@@ -70,11 +74,11 @@ class FairSharesTest {
         cluster.pass(15_000);
         List<Run> brief = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            String person = "p" + cluster.simulation.below(100);
+            String person = "p" + cluster.simulation.below(PEOPLE);
             cluster.simulation.between(0, 8 * MINUTE, () -> brief.add(cluster.submit(person, "", 1, 0, 1_000)));
         }
 
-        double busy = assertShares(shares, 10 * MINUTE) / (4_000.0 * 10 * MINUTE);
+        double busy = assertShares(shares, 10 * MINUTE) / (40.0 * PEOPLE * 10 * MINUTE);
 
         long firstWait = first.stream().mapToLong(run -> run.waited).max().orElseThrow();
         LongSummaryStatistics briefWaits =
