@@ -116,7 +116,9 @@ final class RequestCheck {
     }
 
     private static void require(Record whole, String name, Object value) {
-        require(value != null, whole, name);
+        // Earlier versions and systems other than Linux report no load.
+        boolean optional = whole instanceof NamespaceRequest.NodeHealth && name.equals("load");
+        require(value != null || optional, whole, name);
         if (value instanceof Record part) {
             require(part);
         } else if (value instanceof List<?> list) {
