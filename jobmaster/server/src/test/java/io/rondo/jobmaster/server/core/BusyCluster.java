@@ -80,16 +80,16 @@ final class BusyCluster {
     BusyCluster(long seed, int workers, int slots) {
         simulation = new Simulation(seed, 1_000_000);
         addWorkers(workers, slots);
-tick();
-pass(1_000);
-}
+        tick();
+        pass(1_000);
+    }
 
-void addWorkers(int workers, int slots) {
-for (int i = 0; i < workers; i++) {
+    void addWorkers(int workers, int slots) {
+        for (int i = 0; i < workers; i++) {
             Machine machine = new Machine("w" + machines.size(), slots);
             machines.put(machine.id, machine);
             simulation.between(0, 500, machine::poll);
-}
+        }
     }
 
     private static JobCore core() {

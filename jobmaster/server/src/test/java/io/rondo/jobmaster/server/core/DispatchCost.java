@@ -22,8 +22,8 @@ final class DispatchCost {
             cluster.submit("p" + person, "", 100_000, 1, taskMillis);
         }
         cluster.pass(100);
-cluster.addWorkers(workers, 4); // each submission would wake all of them
-cluster.pass(millis);
+        cluster.addWorkers(workers, 4); // each submission would wake all of them
+        cluster.pass(millis);
         long nanos =
                 LongStream.generate(cluster::replayNanos).limit(REPLAYS).min().orElseThrow();
         System.out.printf(

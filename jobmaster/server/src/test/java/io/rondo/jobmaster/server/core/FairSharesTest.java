@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FairSharesTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
     private static final int PEOPLE = Integer.getInteger("rondo.people", 8);
-private static final int MINUTE = 60_000;
+    private static final int MINUTE = 60_000;
 
     private BusyCluster cluster;
 
