@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.command.monitoring.MonitoredParts;
 import io.rondo.command.monitoring.MonitoringServer;
 import io.rondo.examples.WordCount;
-import io.rondo.minicluster.JobFailed;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.TestJobFailed;
 import io.rondo.tests.faults.CountJob;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class MetricsTest {
             String input =
                     Files.writeString(directory.resolve("in"), INPUT).toUri().toString();
             cluster.run(WordCount.class, 2, input, "rondo:/out");
-            assertThrows(JobFailed.class, () -> cluster.run(CountJob.class, 1, input, "rondo:/a", "rondo:/b"));
+            assertThrows(TestJobFailed.class, () -> cluster.run(CountJob.class, 1, input, "rondo:/a", "rondo:/b"));
             metrics = Prometheus.get(server.url() + "/metrics");
         }
     }

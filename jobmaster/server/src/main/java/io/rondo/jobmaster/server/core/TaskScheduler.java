@@ -9,6 +9,7 @@ import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,6 +54,9 @@ final class TaskScheduler {
     private final WorkerLoad load;
     private final Set<AttemptId> chosen = new LinkedHashSet<>();
     private final List<Attempt> yielding = new ArrayList<>();
+
+    /** Idle tasks. A stage that gets several batches in one poll goes on where it stopped. */
+    private final Map<StageId, PrimitiveIterator.OfInt> unvisited = new HashMap<>();
 
     /** The attempts to start, and the early reduces to cancel for them. */
     record Choices(Collection<AttemptId> start, List<Attempt> cancel) {}
@@ -278,14 +282,16 @@ final class TaskScheduler {
         for (int map : near.idle(worker.host(), job.tasks(stage), open, room)) {
             chosen.add(next(job, number, map));
         }
-        PrimitiveIterator.OfInt idle = job.tasks(stage).all(Condition.IDLE);
+        StageId id = new StageId(job.id(), number);
+        PrimitiveIterator.OfInt idle =
+                unvisited.computeIfAbsent(id, first -> job.tasks(stage).all(Condition.IDLE));
         while (chosen.size() - before < room && idle.hasNext()) {
             int task = idle.nextInt();
             if (open.test(task)) {
                 chosen.add(next(job, number, task));
             }
         }
-        load.add(new StageId(job.id(), number), chosen.size() - before);
+        load.add(id, chosen.size() - before);
         return chosen.size() - before;
     }
 
