@@ -72,8 +72,9 @@ class TcpBulkNetworkTest extends BulkContract {
 
     @Test
     void versionsWithoutACommonLevelAreRefusedWithTheReason() throws IOException {
-        try (BulkNetwork neighbour = withLevels(1, 2);
-                BulkNetwork later = withLevels(2, 3)) {
+        int newest = FeatureLevels.SUPPORTED.newest();
+        try (BulkNetwork neighbour = withLevels(newest, newest + 1);
+                BulkNetwork later = withLevels(newest + 1, newest + 2)) {
             write(neighbour.client(server.address()), content);
             assertArrayEquals(content, store.written.toByteArray());
             BulkClient refused = later.client(server.address());
