@@ -103,7 +103,9 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("queue")) {
             engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
         }
-        if (line.hasOption("detach") && !SettingOptions.with(engine).has(SettingKey.CLUSTER)) {
+        if (SettingOptions.with(engine).has(SettingKey.CLUSTER)) {
+            Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
+        } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
         try (JobShutdownHook interruption = JobShutdownHook.guard(
@@ -295,5 +297,10 @@ public final class SubmitCommand extends Command {
             String key = setting.substring(0, equals);
             (key.startsWith("rondo.") ? engine : job).put(key, setting.substring(equals + 1));
         }
+    }
+
+    private static void warnOfNoEffect(String key) {
+        System.err.println("-D " + key + " has no effect on a running cluster. Its daemons read it when they start;"
+                + " bin/settings daemons shows their values.");
     }
 }

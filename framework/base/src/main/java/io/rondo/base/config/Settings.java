@@ -32,6 +32,16 @@ public final class Settings {
             SettingKey.SPLIT_SIZE,
             SettingKey.TASK_TIMEOUT);
 
+    /** The other settings that the client of a cluster reads. */
+    private static final Set<SettingKey> CLIENT_SETTINGS = EnumSet.of(
+            SettingKey.CHUNK_SIZE,
+            SettingKey.CLUSTER,
+            SettingKey.LOG_LEVEL,
+            SettingKey.REPLICATION,
+            SettingKey.SECRETS,
+            SettingKey.SLOTS,
+            SettingKey.WRITE_QUORUM);
+
     private final EnumMap<SettingKey, String> given;
 
     /** The file that each value was read from, by key. */
@@ -110,6 +120,14 @@ public final class Settings {
     /** Whether each job has a value of its own, which is its submitter's. */
     public static boolean isOfJobs(SettingKey key) {
         return JOB_SETTINGS.contains(key);
+    }
+
+    /** The keys of the explicitly set values that only daemons read. */
+    public List<String> givenForDaemons() {
+        return given.keySet().stream()
+                .filter(key -> !JOB_SETTINGS.contains(key) && !CLIENT_SETTINGS.contains(key))
+                .map(SettingKey::key)
+                .toList();
     }
 
     private static SettingKey find(String key) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,5 +82,12 @@ class SettingsTest {
                 assertThrows(RondoException.class, () -> Settings.of(Map.of("rondo.replicatoin", "3")));
         assertEquals("unknown-setting", refusal.code());
         assertTrue(refusal.getMessage().contains("Did you mean rondo.replication?"), refusal.getMessage());
+    }
+
+    @Test
+    void settingsOfDaemonsAreToldFromThoseOfJobsAndClients() {
+        Settings settings =
+                Settings.of(Map.of("rondo.max-attempts", "1", "rondo.reducers", "2", "rondo.cluster", "a:1"));
+        assertEquals(List.of("rondo.max-attempts"), settings.givenForDaemons());
     }
 }
