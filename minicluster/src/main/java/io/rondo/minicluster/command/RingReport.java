@@ -1,6 +1,7 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.NodeShares;
@@ -24,17 +25,10 @@ final class RingReport {
     static boolean healthy(NamespaceReply.Ring ring) {
         return ring.lostJournal().isEmpty()
                 && ring.skipped() == 0
-                && silent(ring).isEmpty()
+                && ring.silentNodes().isEmpty()
                 && ring.nodes().stream()
                         .allMatch(node -> node.health().volumeFailures().isEmpty())
-                && ring.table().nodes().stream().anyMatch(node -> node.weight() > 0);
-    }
-
-    private static List<String> silent(NamespaceReply.Ring ring) {
-        return ring.nodes().stream()
-                .filter(node -> node.state() == NodeState.LOST || node.state() == NodeState.SUSPECT)
-                .map(node -> node.node().id())
-                .toList();
+                && ring.takesChunks();
     }
 
     /** What a store that has not settled waits for. */
@@ -48,8 +42,8 @@ final class RingReport {
                                 .mapToLong(node -> node.health().missing())
                                 .sum() + " chunks are still to be copied, "
                         + fullest.health().missing() + " to " + fullest.node().id() + " with "
-                        + (fullest.health().freeBytes() >> 20)
-                        + " MiB free. A full node needs a lower bin/ring weight.")
+                        + Quantities.bytes(fullest.health().freeBytes())
+                        + " free. A full node needs a lower bin/ring weight.")
                 .orElse("Waiting for all nodes to report.");
     }
 
@@ -130,11 +124,11 @@ final class RingReport {
                         SlotTable.SLOTS * table.replicas(),
                         moves.overIdeal()));
         line(text, "slots changing hands: %d; slots in one rack: %d", handing, racks > 1 ? oneRack : 0);
-        if (!silent(ring).isEmpty()) {
+        if (!ring.silentNodes().isEmpty()) {
             line(
                     text,
                     "silent:  %s; start again, or take off the list with bin/ring remove",
-                    String.join(", ", silent(ring)));
+                    String.join(", ", ring.silentNodes()));
         }
         if (ring.skipped() > 0) {
             line(text, "skipped: %d records of the journal, see bin/ring skipped", ring.skipped());
@@ -146,7 +140,7 @@ final class RingReport {
     }
 
     private static String verdict(NamespaceReply.Ring ring) {
-        if (ring.table().nodes().stream().noneMatch(node -> node.weight() > 0)) {
+        if (!ring.takesChunks()) {
             return "No node takes chunks: nothing can be written until one does.";
         }
         return ring.settled() ? "Every node has what it owns." : "Nodes are being repaired or filled.";

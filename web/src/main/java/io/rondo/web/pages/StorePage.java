@@ -111,20 +111,17 @@ final class StorePage {
         if (!ring.lostJournal().isEmpty()) {
             return notice("failed", ring.lostJournal());
         }
-        if (ring.table().nodes().stream().noneMatch(node -> node.weight() > 0)) {
+        if (!ring.takesChunks()) {
             return notice("failed", "No node takes chunks: nothing can be written until one does.");
         }
-        List<String> silent = ring.nodes().stream()
-                .filter(node -> node.state() == NodeState.LOST || node.state() == NodeState.SUSPECT)
-                .map(node -> node.node().id())
-                .toList();
+        List<String> silent = ring.silentNodes();
         if (!silent.isEmpty()) {
             return notice(
                     "failed",
                     "No report from ",
                     String.join(", ", silent),
                     ". ",
-                    tag("code", "bin/ring check"),
+                    tag("code", "bin/ring fsck"),
                     " tells whether files lack replicas.");
         }
         return ring.settled()

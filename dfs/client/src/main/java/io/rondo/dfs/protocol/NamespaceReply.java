@@ -86,6 +86,19 @@ public sealed interface NamespaceReply
                                     && (!ownsSlots(node) || node.complete() >= table.ownersVersion()));
         }
 
+        /** The ids of the nodes that do not report, whether or not they count as lost yet. */
+        public List<String> silentNodes() {
+            return nodes.stream()
+                    .filter(node -> node.state() == NodeState.LOST || node.state() == NodeState.SUSPECT)
+                    .map(node -> node.node().id())
+                    .toList();
+        }
+
+        /** Whether any node is given new chunks. */
+        public boolean takesChunks() {
+            return table.nodes().stream().anyMatch(node -> node.weight() > 0);
+        }
+
         private boolean ownsSlots(RingNode node) {
             return table.nodes().stream()
                     .anyMatch(known -> known.id().equals(node.node().id()) && known.weight() > 0);
