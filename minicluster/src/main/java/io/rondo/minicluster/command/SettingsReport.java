@@ -6,6 +6,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.text.JsonObject;
 import io.rondo.command.Printout;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
+import io.rondo.plan.io.Passwords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,15 +16,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats and compares settings for {@code bin/settings}. */
 final class SettingsReport {
     private static final int MAX_NAMED = 5;
-    private static final Pattern CONFIDENTIAL =
-            Pattern.compile("(?i)password|pwd|secret|token|credential|access.?key|://[^/]*:[^/]*@");
 
     /** These differ by their nature. */
     private static final Set<String> OF_ONE_HOST = keys(SettingKey.BIND, SettingKey.HOST, SettingKey.SECRETS);
@@ -143,9 +141,8 @@ final class SettingsReport {
         Stream.of(SettingKey.values())
                 .filter(Settings::isOfJobs)
                 .forEach(key -> all.put(key.key(), defaults.inForce(key)));
-        submitted.forEach((key, value) -> all.put(
-                key,
-                new SettingInForce(key, CONFIDENTIAL.matcher(key + "=" + value).find() ? "***" : value, "submission")));
+        submitted.forEach((key, value) ->
+                all.put(key, new SettingInForce(key, Passwords.hiddenInSetting(key, value), "submission")));
         return Printout.done(
                 all.values().stream().map(SettingsReport::row).collect(Collectors.joining("\n")),
                 new JsonObject().with("settings", document(all.values())));

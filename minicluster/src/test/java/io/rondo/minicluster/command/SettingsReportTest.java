@@ -57,10 +57,19 @@ class SettingsReportTest {
         assertTrue(text.contains("rondo.replication 3 [default]"), text);
     }
 
-    @Test
-    void thePasswordsOfAJobAreHidden() {
-        Printout printout =
-                SettingsReport.job(Map.of("db.password", "hush", "url", "jdbc:x://ann:hush@b/c", "word", "loud"));
+    @ParameterizedTest
+    @CsvSource({
+        "db.password, hush",
+        "api.key, hush",
+        "fs.azure.account.key.shop, hush",
+        "ssl.passphrase, hush",
+        "url, jdbc:x://ann:hush@b/c",
+        "url, jdbc:oracle:thin:ann/hush@b",
+        "url, https://b/c?sig=hush",
+        "options, {\"password\": \"hush\"}"
+    })
+    void thePasswordsOfAJobAreHidden(String key, String value) {
+        Printout printout = SettingsReport.job(Map.of(key, value, "word", "loud"));
         assertFalse(printout.toString().contains("hush"));
         assertTrue(printout.text().contains("loud"));
     }

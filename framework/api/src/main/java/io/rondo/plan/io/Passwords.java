@@ -11,10 +11,26 @@ public final class Passwords {
 
     private static final Pattern BEFORE_HOST = Pattern.compile("(://[^/:@]*:|jdbc:oracle:\\w+:\\w+/)[^/]*@");
 
+    private static final Pattern SECRET_KEY =
+            Pattern.compile("(?i)secret|passw|passphrase|pwd|token|credential|(api|access|account|private).?key");
+
+    /** A value may be a whole configuration in JSON or YAML. */
+    private static final Pattern SECRET_MEMBER =
+            Pattern.compile("(?:" + SECRET_KEY.pattern() + ")\\w{0,20}[\"']?\\s*:");
+
     private Passwords() {}
 
     /** The text with stars for the passwords of URLs, and for values such as {@code sslpassword=…} and {@code token=…}. */
     public static String hiddenIn(String text) {
         return BEFORE_HOST.matcher(NAMED.matcher(text).replaceFirst("$1***")).replaceAll("$1***@");
+    }
+
+    /** A setting's value without passwords, or only stars if its key suggests a secret. */
+    public static String hiddenInSetting(String key, String value) {
+        return SECRET_KEY.matcher(key).find()
+                        || NAMED.matcher(key + "=").find()
+                        || SECRET_MEMBER.matcher(value).find()
+                ? "***"
+                : hiddenIn(value);
     }
 }

@@ -129,11 +129,7 @@ public record JobSubmission(
     /** The settings for people to read: without passwords, and without values whose key suggests a secret. */
     public Map<String, String> shownSettings() {
         Map<String, String> shown = new TreeMap<>();
-        settings.forEach((key, value) -> shown.put(
-                key,
-                key.matches("(?is).*(secret|passw|pwd|token|credential|(access|api|private).?key).*")
-                        ? "***"
-                        : Passwords.hiddenIn(value)));
+        settings.forEach((key, value) -> shown.put(key, Passwords.hiddenInSetting(key, value)));
         return shown;
     }
 
