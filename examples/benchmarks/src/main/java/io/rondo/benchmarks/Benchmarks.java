@@ -1,5 +1,7 @@
 package io.rondo.benchmarks;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,13 +53,10 @@ public final class Benchmarks {
     private static int fail(JsonObject document, boolean badUse, String message) {
         System.err.println(message);
         int exit = badUse ? 2 : 1;
-        JsonObject failure = new JsonObject()
-                .with("kind", badUse ? "USER" : "INTERNAL")
-                .with("code", badUse ? "bad-use" : "rows-failed")
-                .with("message", message);
-        document.with("state", badUse ? "REFUSED" : "FAILED")
-                .with("exitCode", exit)
-                .with("failure", failure);
+        document.withAll(
+                badUse
+                        ? CommandFailure.document("REFUSED", exit, ErrorKind.USER, "bad-use", message)
+                        : CommandFailure.document("FAILED", exit, ErrorKind.INTERNAL, "rows-failed", message));
         return exit;
     }
 

@@ -1,8 +1,9 @@
 package io.rondo.command;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.Json;
+import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.SpellingSuggestion;
 import java.io.FileOutputStream;
@@ -12,9 +13,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.apache.commons.cli.CommandLine;
@@ -109,7 +108,7 @@ public abstract class Command {
             String message = message(options, e);
             report(badUse(e) ? withHelp(message) : message, e, trace);
             if (json || e instanceof ParseException && Arrays.asList(args).contains("--" + JSON)) {
-                print(refusal(exit, e, message));
+                print(refusal(exit, e, message).toString());
             }
             return exit;
         } finally {
@@ -197,17 +196,13 @@ public abstract class Command {
     }
 
     /** A refusal as JSON, with the same fields as a failed job. */
-    private static String refusal(ExitCode exit, Throwable e, String message) {
-        Map<String, Object> failure = new LinkedHashMap<>();
-        boolean expected = exit == ExitCode.BAD_USE;
-        failure.put("kind", e instanceof RondoException known ? known.kind() : expected ? "USER" : "INTERNAL");
-        failure.put("code", e instanceof RondoException known ? known.code() : expected ? "bad-use" : "internal");
-        failure.put("message", message);
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("state", "REFUSED");
-        fields.put("exitCode", exit.number());
-        fields.put("failure", failure);
-        return Json.of(fields);
+    private static JsonObject refusal(ExitCode exit, Throwable e, String message) {
+        if (e instanceof RondoException known) {
+            return CommandFailure.document("REFUSED", exit.number(), known.kind(), known.code(), message);
+        }
+        return exit == ExitCode.BAD_USE
+                ? CommandFailure.document("REFUSED", exit.number(), ErrorKind.USER, "bad-use", message)
+                : CommandFailure.document("REFUSED", exit.number(), ErrorKind.INTERNAL, "internal", message);
     }
 
     private static boolean looksLikeOption(String word) {

@@ -1,6 +1,9 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.Json;
+import io.rondo.base.text.JsonObject;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -14,7 +17,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobWait;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,67 +34,67 @@ final class JobJson {
         return Json.of(fields(status, outputs));
     }
 
-    private static Map<String, Object> fields(JobStatus status, List<OutputTarget> outputs) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("job", status.job());
-        fields.put("name", status.name());
-        fields.put("user", status.user());
-        fields.put("queue", status.queue());
-        fields.put("state", status.state());
+    private static JsonObject fields(JobStatus status, List<OutputTarget> outputs) {
+        JsonObject fields = new JsonObject();
+        fields.with("job", status.job());
+        fields.with("name", status.name());
+        fields.with("user", status.user());
+        fields.with("queue", status.queue());
+        fields.with("state", status.state());
         if (status.waiting() != null) {
             JobWait wait = status.waiting();
-            fields.put(
+            fields.with(
                     "waiting",
-                    new TreeMap<>(Map.of("reason", wait.reason(), "tasks", wait.tasks(), "text", wait.text())));
+                    new JsonObject()
+                            .with("reason", wait.reason())
+                            .with("tasks", wait.tasks())
+                            .with("text", wait.text()));
         }
-        fields.put("submitted", status.submitted());
-        fields.put("finished", status.finished());
-        fields.put("maps", progress(status.maps()));
-        fields.put("reduces", progress(status.reduces()));
+        fields.with("submitted", status.submitted());
+        fields.with("finished", status.finished());
+        fields.with("maps", progress(status.maps()));
+        fields.with("reduces", progress(status.reduces()));
         if (ShownStages.several(status)) {
-            fields.put("stages", status.stages().stream().map(JobJson::stage).toList());
+            fields.with("stages", status.stages().stream().map(JobJson::stage).toList());
         }
-        fields.put("outputs", outputs.stream().map(OutputTarget::uri).toList());
-        fields.put("counters", new TreeMap<>(status.counters()));
+        fields.with("outputs", outputs.stream().map(OutputTarget::uri).toList());
+        fields.with("counters", new TreeMap<>(status.counters()));
         if (status.failure() != null) {
-            fields.put("failure", failure(status.failure()));
+            fields.with("failure", failure(status.failure()));
         }
         return fields;
     }
 
-    private static Map<String, Object> stage(StageStatus stage) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", stage.name());
-        fields.put("steps", stage.steps());
-        fields.putAll(progress(stage.progress()));
-        fields.put("skipped", stage.skipped());
-        return fields;
+    private static JsonObject stage(StageStatus stage) {
+        return new JsonObject()
+                .with("name", stage.name())
+                .with("steps", stage.steps())
+                .withAll(progress(stage.progress()))
+                .with("skipped", stage.skipped());
     }
 
-    private static Map<String, Object> progress(StageProgress stage) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("tasks", stage.tasks());
-        fields.put("running", stage.running());
-        fields.put("done", stage.done());
-        return fields;
+    private static JsonObject progress(StageProgress stage) {
+        return new JsonObject()
+                .with("tasks", stage.tasks())
+                .with("running", stage.running())
+                .with("done", stage.done());
     }
 
-    private static Map<String, Object> failure(Failure failure) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("kind", failure.kind());
-        fields.put("code", failure.code());
-        fields.put("where", failure.where());
-        fields.put("attempt", failure.attempt());
-        fields.put("message", failure.message());
-        return fields;
+    private static JsonObject failure(Failure failure) {
+        return new JsonObject()
+                .with("kind", failure.kind())
+                .with("code", failure.code())
+                .with("where", failure.where())
+                .with("attempt", failure.attempt())
+                .with("message", failure.message());
     }
 
     /** The end of a workflow, with all its jobs and the outputs that they have left. */
     static String workflow(String name, WorkflowEnd end, List<ReportingEngine.Ended> jobs) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("state", end.state());
-        fields.put(
+        JsonObject fields = new JsonObject();
+        fields.with("name", name);
+        fields.with("state", end.state());
+        fields.with(
                 "outputs",
                 jobs.stream()
                         .filter(job -> job.status().state() == JobState.SUCCEEDED)
@@ -100,13 +102,13 @@ final class JobJson {
                         .map(OutputTarget::uri)
                         .distinct()
                         .toList());
-        fields.put(
+        fields.with(
                 "jobs",
                 jobs.stream().map(job -> fields(job.status(), job.outputs())).toList());
         if (end.failure() != null) {
-            fields.put("failure", failure(end.failure()));
+            fields.with("failure", failure(end.failure()));
         }
-        return Json.of(fields);
+        return fields.toString();
     }
 
     /** The id of a job that was submitted with {@code --detach}. */
@@ -116,75 +118,73 @@ final class JobJson {
 
     /** A command that a signal or {@code System.exit} ended without the end of a job, with the fields of a refusal. */
     static String endedEarly(boolean signal, int exitCode, String message) {
-        Map<String, Object> failure = new LinkedHashMap<>();
-        failure.put("kind", "USER");
-        failure.put("code", signal ? "interrupted" : "program-exited");
-        failure.put("message", message);
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("state", signal ? "INTERRUPTED" : "REFUSED");
-        fields.put("exitCode", exitCode);
-        fields.put("failure", failure);
-        return Json.of(fields);
+        return CommandFailure.document(
+                        signal ? "INTERRUPTED" : "REFUSED",
+                        exitCode,
+                        ErrorKind.USER,
+                        signal ? "interrupted" : "program-exited",
+                        message)
+                .toString();
     }
 
     /** @param outputs finds the outputs of a job by its id */
     static String list(JobList list, Function<String, List<OutputTarget>> outputs) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put(
-                "jobs",
-                list.jobs().stream()
-                        .map(job -> fields(job, outputs.apply(job.job())))
-                        .toList());
-        fields.put("setAside", list.setAside().stream().map(JobJson::setAside).toList());
-        fields.put("incomplete", list.incomplete());
-        fields.put("next", list.next());
-        return Json.of(fields);
+        return new JsonObject()
+                .with(
+                        "jobs",
+                        list.jobs().stream()
+                                .map(job -> fields(job, outputs.apply(job.job())))
+                                .toList())
+                .with(
+                        "setAside",
+                        list.setAside().stream().map(JobJson::setAside).toList())
+                .with("incomplete", list.incomplete())
+                .with("next", list.next())
+                .toString();
     }
 
-    private static Map<String, Object> setAside(SetAsideJob job) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("job", job.job());
-        fields.put("name", job.name());
-        fields.put("user", job.user());
-        fields.put("cause", job.cause());
-        return fields;
+    private static JsonObject setAside(SetAsideJob job) {
+        return new JsonObject()
+                .with("job", job.job())
+                .with("name", job.name())
+                .with("user", job.user())
+                .with("cause", job.cause());
     }
 
     static String details(JobDetails details) {
         JobSubmission submission = details.submission();
-        Map<String, Object> fields = fields(details.status(), submission.outputs());
-        fields.put("program", submission.code().programClass());
-        fields.put("arguments", submission.code().shownArguments());
-        fields.put("attempts", details.attempts().stream().map(JobJson::attempt).toList());
-        fields.put("moreAttempts", details.unnamed());
-        return Json.of(fields);
+        JsonObject fields = fields(details.status(), submission.outputs());
+        fields.with("program", submission.code().programClass());
+        fields.with("arguments", submission.code().shownArguments());
+        fields.with(
+                "attempts", details.attempts().stream().map(JobJson::attempt).toList());
+        fields.with("moreAttempts", details.unnamed());
+        return fields.toString();
     }
 
-    private static Map<String, Object> attempt(AttemptInfo attempt) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("attempt", attempt.attempt());
-        fields.put("worker", attempt.worker());
-        fields.put("state", attempt.state());
-        fields.put("started", attempt.started());
-        fields.put("ended", attempt.ended());
-        fields.put("message", attempt.message());
-        return fields;
+    private static JsonObject attempt(AttemptInfo attempt) {
+        return new JsonObject()
+                .with("attempt", attempt.attempt())
+                .with("worker", attempt.worker())
+                .with("state", attempt.state())
+                .with("started", attempt.started())
+                .with("ended", attempt.ended())
+                .with("message", attempt.message());
     }
 
     static String workers(List<WorkerInfo> workers) {
         return Json.of(Map.of("workers", workers.stream().map(JobJson::worker).toList()));
     }
 
-    private static Map<String, Object> worker(WorkerInfo worker) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("worker", worker.worker());
-        fields.put("host", worker.host());
-        fields.put("state", worker.state());
-        fields.put("slots", worker.slots());
-        fields.put("running", worker.running());
-        fields.put("outputs", worker.outputs());
-        fields.put("failures", worker.failures());
-        fields.put("taskUsers", worker.isolating());
-        return fields;
+    private static JsonObject worker(WorkerInfo worker) {
+        return new JsonObject()
+                .with("worker", worker.worker())
+                .with("host", worker.host())
+                .with("state", worker.state())
+                .with("slots", worker.slots())
+                .with("running", worker.running())
+                .with("outputs", worker.outputs())
+                .with("failures", worker.failures())
+                .with("taskUsers", worker.isolating());
     }
 }

@@ -1,7 +1,7 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.text.ControlCharacters;
-import io.rondo.base.text.Json;
+import io.rondo.base.text.JsonObject;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.LogProtocol.LogEnd;
 import io.rondo.jobmaster.client.protocol.LogProtocol.LogPiece;
@@ -77,7 +77,7 @@ final class LogPrinter {
         return switch (form) {
             case PLAIN -> shown + "\n";
             case NAMED -> attempt + " | " + shown + "\n";
-            case JSON -> Json.of(new TreeMap<>(Map.of("attempt", attempt, "line", line))) + "\n";
+            case JSON -> new JsonObject().with("attempt", attempt).with("line", line) + "\n";
         };
     }
 }

@@ -2,7 +2,7 @@ package io.rondo.minicluster.command;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.Json;
+import io.rondo.base.text.JsonObject;
 import io.rondo.command.Command.UsageException;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** {@code bin/jobs queue}: lists the queues, after a change if one is asked for. */
 final class QueueAction {
@@ -95,11 +94,12 @@ final class QueueAction {
         });
         QueueList list = jobs.queues();
         return json
-                ? Json.of(new TreeMap<>(Map.of(
-                        "slots",
-                        list.slots(),
-                        "queues",
-                        list.queues().stream().map(QueueAction::fields).toList())))
+                ? new JsonObject()
+                        .with(
+                                "queues",
+                                list.queues().stream().map(QueueAction::fields).toList())
+                        .with("slots", list.slots())
+                        .toString()
                 : table(list);
     }
 
@@ -138,17 +138,16 @@ final class QueueAction {
                         .stripTrailing() + "\n";
     }
 
-    private static Map<String, Object> fields(QueueInfo queue) {
+    private static JsonObject fields(QueueInfo queue) {
         QueueRule rule = queue.rule();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("queue", rule.name());
-        fields.put("share", rule.share());
-        fields.put("limit", rule.limit() == QueueRule.NO_LIMIT ? null : rule.limit());
-        fields.put("priority", rule.priority());
-        fields.put("submitters", rule.submitterList());
-        fields.put("jobs", queue.jobs());
-        fields.put("running", queue.running());
-        fields.put("waiting", queue.waiting());
-        return fields;
+        return new JsonObject()
+                .with("queue", rule.name())
+                .with("share", rule.share())
+                .with("limit", rule.limit() == QueueRule.NO_LIMIT ? null : rule.limit())
+                .with("priority", rule.priority())
+                .with("submitters", rule.submitterList())
+                .with("jobs", queue.jobs())
+                .with("running", queue.running())
+                .with("waiting", queue.waiting());
     }
 }

@@ -1,12 +1,10 @@
 package io.rondo.minicluster.command;
 
-import io.rondo.base.text.Json;
+import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.profile.Diagnosis;
 import io.rondo.jobmaster.client.profile.Finding;
 import io.rondo.jobmaster.client.protocol.JobProfile;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** {@code bin/jobs why}: says why a job took as long as it did, and what to change. */
 final class WhyAction {
@@ -24,23 +22,23 @@ final class WhyAction {
 
     static String json(JobProfile job) {
         Diagnosis diagnosis = Diagnosis.of(job);
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("job", job.status().job());
-        fields.put("state", job.status().state());
-        fields.put("millis", job.millis());
-        fields.put("summary", diagnosis.summary());
-        fields.put(
-                "findings", diagnosis.findings().stream().map(WhyAction::fields).toList());
-        return Json.of(fields);
+        return new JsonObject()
+                .with("job", job.status().job())
+                .with("state", job.status().state())
+                .with("millis", job.millis())
+                .with("summary", diagnosis.summary())
+                .with(
+                        "findings",
+                        diagnosis.findings().stream().map(WhyAction::fields).toList())
+                .toString();
     }
 
-    private static Map<String, Object> fields(Finding finding) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("cause", finding.cause());
-        fields.put("stage", finding.stage());
-        fields.put("millis", finding.millis());
-        fields.put("evidence", finding.evidence());
-        fields.put("advice", finding.advice());
-        return fields;
+    private static JsonObject fields(Finding finding) {
+        return new JsonObject()
+                .with("cause", finding.cause())
+                .with("stage", finding.stage())
+                .with("millis", finding.millis())
+                .with("evidence", finding.evidence())
+                .with("advice", finding.advice());
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.dfs.hadoop;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -97,9 +98,7 @@ final class ShellDocument {
                 .toString(StandardCharsets.UTF_8)
                 .split("\nUsage: ", 2)[0]
                 .strip();
-        JsonObject failure =
-                new JsonObject().with("kind", kind).with("code", code).with("message", message);
-        return new JsonObject().with("state", state).with("exitCode", exit).with("failure", failure);
+        return CommandFailure.document(state, exit, kind, code, message);
     }
 
     private interface Bytes {

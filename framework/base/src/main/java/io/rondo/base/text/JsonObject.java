@@ -13,6 +13,12 @@ public final class JsonObject {
         return this;
     }
 
+    /** Adds all fields of another object, and returns this one. */
+    public JsonObject withAll(JsonObject other) {
+        fields.putAll(other.fields);
+        return this;
+    }
+
     Map<String, Object> fields() {
         return fields;
     }
