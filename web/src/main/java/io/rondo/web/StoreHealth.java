@@ -2,6 +2,7 @@ package io.rondo.web;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.metrics.LastContact;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.metrics.Readings;
 import io.rondo.dfs.client.NamespaceClient;
@@ -16,24 +17,23 @@ import java.util.concurrent.TimeUnit;
 /** Whether the namespace leader has answered lately. Strangers may ask, so their requests cause no work. */
 final class StoreHealth implements Monitored, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
-    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3 * INTERVAL_SECONDS);
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("store-health"));
-    private volatile long answered = System.nanoTime() - MAX_SILENCE_NANOS;
+    private final LastContact leader = new LastContact();
 
     StoreHealth(RemoteStore remote) {
         NamespaceClient namespace = new NamespaceClient(remote.addresses(), remote.rpc(), Duration.ZERO);
         Runnable ask = RepeatedTask.loggingFailures(() -> {
             namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
-            answered = System.nanoTime();
+            leader.answered();
         });
         ask.run();
         timer.scheduleWithFixedDelay(ask, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     boolean isGood() {
-        return System.nanoTime() - answered < MAX_SILENCE_NANOS;
+        return leader.isRecent();
     }
 
     @Override
