@@ -39,7 +39,7 @@ public final class WebService {
         PeerRole role = DaemonCommand.secrets(settings).hasBundle() ? PeerRole.WEB : PeerRole.CLIENT;
         remote = closer.add(RemoteStore.open(role, settings.text(SettingKey.CLUSTER), settings));
         if (role == PeerRole.CLIENT) {
-            remote.mustAnswer(); // a daemon of a cluster may start before the masters
+            remote.mustAnswer(); // only without certificates: an installed server may start before the masters
         }
         health = closer.add(new StoreHealth(remote));
         String host = DaemonCommand.host(settings);

@@ -104,8 +104,8 @@ final class ChildProcess {
             command.add("-D" + LOGGING + "=" + logging);
         }
         command.add(InheritedDescriptor.FLAG);
-        command.add(
-                "-XX:+ErrorFileToStderr"); // a file with the report of a crash would be deleted with the job's others
+        // A file with the report of a crash would be deleted with the job's other files.
+        command.add("-XX:+ErrorFileToStderr");
         command.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));

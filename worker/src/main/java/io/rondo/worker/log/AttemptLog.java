@@ -127,7 +127,7 @@ public final class AttemptLog implements LogSink {
         tail = null;
     }
 
-    /** Called once for each announcement. */
+    /** Removes the oldest unsent piece. The shipper calls this once for each piece that was announced to it. */
     synchronized LogPiece take() {
         byte[] bytes = unsent.remove().toByteArray();
         return new LogPiece(attempt, bytes, unsent.isEmpty() ? end : LogEnd.NONE);

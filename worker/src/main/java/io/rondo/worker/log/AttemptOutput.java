@@ -51,7 +51,7 @@ public final class AttemptOutput {
             System.setErr(new SharedStream(System.err, echo));
             ProcessLog.recogniseTasksBy(() -> !owners().isEmpty());
             renewConsoleHandlers();
-            // Direct encoders have the flaw that WholeLines mends.
+            // Log4j 2's direct encoders share a buffer, so one attempt's thread could print another's line.
             System.getProperties().putIfAbsent("log4j2.enableDirectEncoders", "false");
         }
     }

@@ -46,7 +46,7 @@ public final class LogShipper implements AutoCloseable {
     private final AtomicLong heldBytes = new AtomicLong();
     private final Outage outage = new Outage(LOG, "Storage for tasks' logs", Duration.ofSeconds(2), Clock.SYSTEM);
 
-    /** Has a log once for each of its unsent pieces. */
+    /** A log is in this queue once for each of its unsent pieces. */
     private final BlockingQueue<Announced> announced = new LinkedBlockingQueue<>();
 
     private final Semaphore urgent = new Semaphore(0);

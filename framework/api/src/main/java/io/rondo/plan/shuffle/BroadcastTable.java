@@ -92,7 +92,10 @@ public final class BroadcastTable {
         this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
     }
 
-    /** Prefetches like {@link Reader#findAll}. */
+    /**
+     * Indexes the next records. Their slots are first read in a loop of their own, so that the cache misses overlap;
+     * the values are stored only to keep the compiler from dropping these reads.
+     */
     private void indexBatch(PrimitiveIterator.OfLong all) {
         long[] batch = new long[BATCH];
         long[] prefetched = new long[BATCH];

@@ -21,7 +21,7 @@ public final class KeySample {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Offers a key. Only the beginning that names its group is kept, since a range never divides a group. */
+    /** Offers a key. Only the beginning that names its group is kept, since a range never divides a group, and of that at most 512 bytes. So keys that share more fall into one range. */
     public <K> void add(K key, Codec<K> codec) {
         seen++;
         if (seen <= size) {

@@ -3,7 +3,7 @@ package io.rondo.base.log;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** Tells a daemon's log how the states of some things differ from those at the last look. Thread-safe. */
+/** Tells a daemon's log when a worker, node or disk appears, changes its state or goes. Thread-safe. */
 public final class StateLog {
     private final Logger log;
     private Map<String, State> last = Map.of();

@@ -98,7 +98,7 @@ final class ChunkPages implements PageReader {
                             : version2(header.getData_page_header_v2(), body, length);
                     valuesRead += page.getValueCount();
                     if (page.getValueCount() < 0 || valuesRead > chunk.getValueCount()) {
-                        throw new IOException("it has other values than its column counts");
+                        throw new IOException("its number of values does not fit its column's");
                     }
                     if (page.getValueCount() > 0) {
                         return page;

@@ -68,7 +68,7 @@ final class LogicalValues {
     private static Instant int96(Binary value) {
         ByteBuffer bytes = ByteBuffer.wrap(value.getBytes()).order(ByteOrder.LITTLE_ENDIAN);
         long nanos = bytes.getLong();
-        // This overflows where Spark's writer has, near the year 290,000, and so gives back what was written.
+        // Spark's writer overflows near the year 290,000. The same overflow here restores the time that it was given.
         long micros = (bytes.getInt() - JULIAN_DAY_OF_1970) * MICROS_PER_DAY + nanos / 1000;
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).plusNanos(nanos % 1000);
     }

@@ -19,7 +19,7 @@ public final class LogProtocol {
     /** The largest piece, in bytes. A batch or a page ends with the piece that brings it to this size. */
     public static final int PIECE_BYTES = 512 << 10;
 
-    /** Whether a piece is the last that was printed while its attempt ran, and how the attempt ended. */
+    /** Marks the piece with which an attempt ended, without or with a failure. Other pieces have {@code NONE}. */
     public enum LogEnd {
         NONE,
         ENDED,

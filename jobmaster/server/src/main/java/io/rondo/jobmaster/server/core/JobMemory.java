@@ -34,7 +34,7 @@ final class JobMemory {
     /** An entry in the lists of stages that a stage reads and awaits. */
     private static final long EDGE_BYTES = 40;
 
-    /** A submitter's own jobs count this part more, so that one person's flood leaves room for the jobs of others. */
+    /** A submitter's own jobs count an eighth more, so that one person's flood leaves room for the jobs of others. */
     private static final long OWN_DIVISOR = 8;
 
     private final long heapBytes;

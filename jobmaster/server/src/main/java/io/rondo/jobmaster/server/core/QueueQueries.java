@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.JobWait.Reason;
@@ -85,8 +86,7 @@ final class QueueQueries {
             return new JobWait(
                     Reason.QUEUE_LIMIT,
                     tasks,
-                    "its queue: " + queue.name() + " has a limit of " + queue.limit()
-                            + (queue.limit() == 1 ? " slot" : " slots"));
+                    "its queue: " + queue.name() + " has a limit of " + Quantities.count(queue.limit(), "slot"));
         }
         if (!scarce) {
             return job.demand().retrying() == 0

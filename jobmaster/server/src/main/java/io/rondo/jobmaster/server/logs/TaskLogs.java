@@ -159,8 +159,8 @@ public final class TaskLogs implements AutoCloseable {
                                 ErrorCode.STORE_UNREACHABLE,
                                 "The logs of " + job.job() + " cannot be read: " + e.getMessage(),
                                 e);
-                    } catch (
-                            RondoException e) { // the writer joins small chunks, and deletes those that were being read
+                    } catch (RondoException e) {
+                        // The writer joins small chunks, and deletes those that were being read.
                         throw e.is(ErrorCode.CHUNK_LOST)
                                 ? new RondoException(ErrorKind.RETRYABLE, ErrorCode.CHUNK_LOST, e.getMessage(), e)
                                 : e;
