@@ -4,7 +4,9 @@ import io.rondo.base.metrics.Monitored;
 import io.rondo.base.metrics.Readings;
 import java.util.Optional;
 
-/** ZooKeeper as a master or storage node sees it. Each scrape times one request, so an idle daemon has a latency too. */
+/**
+ * ZooKeeper as a master or storage node sees it. Each scrape times one request, so an idle daemon has a latency too.
+ */
 record SessionMetrics(ZooKeeperSession session) implements Monitored {
     @Override
     public void read(Readings out) throws Exception {

@@ -45,7 +45,8 @@ public final class Jdbc {
     /**
      * The same database, whose tables are all read as they were at one instant, like {@code pg_dump --snapshot}.
      *
-     * @param id from PostgreSQL's {@code SELECT pg_export_snapshot()}; a task that starts after the end of that transaction fails the job
+     * @param id from PostgreSQL's {@code SELECT pg_export_snapshot()}; a task that starts after the end of that
+     *     transaction fails the job
      * @throws IllegalPlan if it is no such id, or the database is not PostgreSQL
      */
     public Jdbc snapshot(String id) {
@@ -57,7 +58,9 @@ public final class Jdbc {
     }
 
     /**
-     * Reads a table in ranges of its key that have equally many rows. Without a {@link #snapshot}, each task reads in a transaction of its own, as in Spark, so the rows should not change while the job runs. Rows with greater keys may be added; they are not read.
+     * Reads a table in ranges of its key that have equally many rows. Without a {@link #snapshot}, each task reads in a
+     * transaction of its own, as in Spark, so the rows should not change while the job runs. Rows with greater keys may
+     * be added; they are not read.
      *
      * @param table a table, a view, or a query in parentheses with an alias
      * @param key a column of whole numbers, unique and never null, best with an index; it gives the records' keys
@@ -70,7 +73,8 @@ public final class Jdbc {
     /**
      * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job
      * adds to one database appear in one transaction, table after table in the order of the program, if and only if the
-     * job commits. A job that writes to one database under two host names, or with different parameters, fails before its first task.
+     * job commits. A job that writes to one database under two host names, or with different parameters, fails before
+     * its first task.
      *
      * @throws IllegalPlan if a component cannot be a column, or the database is not PostgreSQL
      */

@@ -54,7 +54,8 @@ record JdbcUrl(String text) {
     }
 
     /**
-     * A URL of PostgreSQL in one spelling, without passwords. Names are not looked up, since each step of a commit must find the same URLs equal.
+     * A URL of PostgreSQL in one spelling, without passwords. Names are not looked up, since each step of a commit must
+     * find the same URLs equal.
      */
     String canonical() {
         String[] parts = forDriver().substring("jdbc:postgresql:".length()).split("\\?", 2);

@@ -63,8 +63,9 @@ final class XaCommitter implements Committer {
     }
 
     /**
-     * Only the database knows that two URLs lead to it. Their two transactions would not see each other's rows, and could wait for each other's locks.
-     * Each committer leaves a comment on its first staging table, since comments are seen from all schemas and by all users.
+     * Only the database knows that two URLs lead to it. Their two transactions would not see each other's rows, and
+     * could wait for each other's locks. Each committer leaves a comment on its first staging table, since comments are
+     * seen from all schemas and by all users.
      */
     private void requireOnlyCommitter() throws SQLException {
         String comment = "rows of the job " + URLEncoder.encode(marker.job(), StandardCharsets.UTF_8);

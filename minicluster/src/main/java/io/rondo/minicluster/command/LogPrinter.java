@@ -28,7 +28,9 @@ final class LogPrinter {
         JSON
     }
 
-    /** @param terminal whether control characters are escaped, since a job must not steer an administrator's terminal */
+    /**
+     * @param terminal whether control characters are escaped, since a job must not steer an administrator's terminal
+     */
     LogPrinter(PrintStream out, Form form, boolean terminal) {
         this.out = out;
         this.form = form;

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops the reading thread, and sends the worker questions without end, whose answers nobody reads. Makes the file {@code note}
- * when the worker no longer takes any. Argument: the output.
+ * Stops the reading thread, and sends the worker questions without end, whose answers nobody reads. Makes the file
+ * {@code note} when the worker no longer takes any. Argument: the output.
  */
 public final class PipeBlockingJob implements Program {
 

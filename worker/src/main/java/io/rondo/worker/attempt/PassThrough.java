@@ -47,7 +47,9 @@ final class PassThrough {
         });
     }
 
-    /** Whether an operator's records go into a shuffle as they are. The shuffle behind a measurement gets only a size. */
+    /**
+     * Whether an operator's records go into a shuffle as they are. The shuffle behind a measurement gets only a size.
+     */
     static boolean reaches(StageGraph graph, Operator operator, Shuffle shuffle) {
         return operator.consumers().stream()
                 .map(graph.operators()::get)

@@ -16,8 +16,8 @@ public final class TaskProcessMain {
     public static final int OUT_OF_MEMORY = 97;
 
     /**
-     * Stands before the command. It moves the worker's pipes away from standard input and output, which native code, child
-     * processes and a crashing JVM use whatever System.out is.
+     * Stands before the command. It moves the worker's pipes away from standard input and output, which native code,
+     * child processes and a crashing JVM use whatever System.out is.
      */
     public static final List<String> LAUNCHER =
             List.of("/bin/sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "task");

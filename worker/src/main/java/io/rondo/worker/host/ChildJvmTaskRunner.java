@@ -95,7 +95,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         }
     }
 
-    /** A job whose process is ended keeps its files and its system user, and gets a new process for its next attempt. */
+    /**
+     * A job whose process is ended keeps its files and its system user, and gets a new process for its next attempt.
+     */
     private synchronized void begin(String job) {
         for (String other : idle.begin(job)) {
             Optional.ofNullable(byJob.get(other)).ifPresent(ChildProcess::close);

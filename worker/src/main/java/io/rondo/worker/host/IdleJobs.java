@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Chooses the jobs whose processes a worker ends because they have nothing to do. Jobs take turns in the slots and leave
- * map outputs behind, so a worker would otherwise keep a process for each running job of the cluster. For one thread at
- * a time.
+ * Chooses the jobs whose processes a worker ends because they have nothing to do. Jobs take turns in the slots and
+ * leave map outputs behind, so a worker would otherwise keep a process for each running job of the cluster. For one
+ * thread at a time.
  */
 final class IdleJobs {
     private final int most;

@@ -93,8 +93,8 @@ public final class AttemptLog implements LogSink {
     /**
      * Says that the attempt has ended. An attempt that has timed out ends a second time when its thread stops.
      *
-     * @param then runs when the log is stored or waiting is of no use, and at once for a silent attempt; in the order of
-     *     the calls; it must not block
+     * @param then runs when the log is stored or waiting is of no use, and at once for a silent attempt; in the order
+     *     of the calls; it must not block
      * @return completes when {@code then} has run
      */
     public synchronized CompletableFuture<Void> end(boolean failed, Runnable then) {

@@ -4,7 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 
-/** Keeps the last lines of a text that is printed. Cuts long ones, since a program may never end a line. Thread-safe. */
+/**
+ * Keeps the last lines of a text that is printed. Cuts long ones, since a program may never end a line. Thread-safe.
+ */
 public final class LastLines {
     private static final int MAX_LINES = 30;
     /** In bytes. */

@@ -111,7 +111,9 @@ public final class LogShipper implements AutoCloseable {
         }
     }
 
-    /** The result completes with {@code stored} or earlier: jobs go on at full speed if logs cannot be stored for long. */
+    /**
+     * The result completes with {@code stored} or earlier: jobs go on at full speed if logs cannot be stored for long.
+     */
     CompletableFuture<Void> hurry(CompletableFuture<Void> stored) {
         if (!failing) {
             urgent.release();

@@ -297,7 +297,10 @@ final class SlotTableBuilder {
         return outside > 0 && outside + free > 1;
     }
 
-    /** If one rack has most of the weight, thousands of places search in vain. So slots that cannot help are looked at once. */
+    /**
+     * If one rack has most of the weight, thousands of places search in vain. So slots that cannot help are looked at
+     * once.
+     */
     private boolean exchange(int slot, int place, int from, int to) {
         int rack = crowdedRack(slot, place);
         BitSet skipped = rack < 0 ? new BitSet() : exhausted.computeIfAbsent(rack, absent -> new BitSet());

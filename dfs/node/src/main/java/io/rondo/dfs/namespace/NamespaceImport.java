@@ -62,8 +62,8 @@ public final class NamespaceImport {
     private static final long REPORTS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * Not every term of a jobmaster leaves a chunk with its epoch. Running workers know the last one, and ignore masters
-     * with a lower epoch.
+     * Not every term of a jobmaster leaves a chunk with its epoch. Running workers know the last one, and ignore
+     * masters with a lower epoch.
      */
     private static final int UNSEEN_TERMS = 1_000;
 

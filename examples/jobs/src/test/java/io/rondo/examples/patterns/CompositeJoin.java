@@ -14,7 +14,10 @@ import io.rondo.api.Text;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Merges two tables that are partitioned and sorted alike, part by part and without a shuffle. Keys on the right are unique. */
+/**
+ * Merges two tables that are partitioned and sorted alike, part by part and without a shuffle. Keys on the right are
+ * unique.
+ */
 public final class CompositeJoin implements Program {
     @Override
     public void define(Plan plan, Args args) {

@@ -20,7 +20,9 @@ public final class Passwords {
 
     private Passwords() {}
 
-    /** The text with stars for the passwords of URLs, and for values such as {@code sslpassword=…} and {@code token=…}. */
+    /**
+     * The text with stars for the passwords of URLs, and for values such as {@code sslpassword=…} and {@code token=…}.
+     */
     public static String hiddenIn(String text) {
         return BEFORE_HOST.matcher(NAMED.matcher(text).replaceFirst("$1***")).replaceAll("$1***@");
     }

@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A uniform sample of bounded size (Vitter's Algorithm R), for {@link KeyRanges}. Equal seeds and keys give equal samples. For one thread. */
+/**
+ * A uniform sample of bounded size (Vitter's Algorithm R), for {@link KeyRanges}. Equal seeds and keys give equal
+ * samples. For one thread.
+ */
 public final class KeySample {
     private static final int MAX_KEY_BYTES = 512;
 
@@ -21,7 +24,10 @@ public final class KeySample {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Offers a key. Only the beginning that names its group is kept, since a range never divides a group, and of that at most 512 bytes. So keys that share more fall into one range. */
+    /**
+     * Offers a key. Only the beginning that names its group is kept, since a range never divides a group, and of that
+     * at most 512 bytes. So keys that share more fall into one range.
+     */
     public <K> void add(K key, Codec<K> codec) {
         seen++;
         if (seen <= size) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Results of commands that are appended together, with the effects and replies that are released when they are durable. */
+/**
+ * Results of commands that are appended together, with the effects and replies that are released when they are durable.
+ */
 final class Batch<R, E> {
     final List<byte[]> encoded = new ArrayList<>();
     final List<R> records = new ArrayList<>();

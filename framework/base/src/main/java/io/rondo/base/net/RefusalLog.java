@@ -13,7 +13,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs who was refused and why: once in five minutes for each host and reason, so that no stranger hides the others. */
+/**
+ * Logs who was refused and why: once in five minutes for each host and reason, so that no stranger hides the others.
+ */
 public final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final RepeatLimit REPEATS = new RepeatLimit(1, Duration.ofMinutes(5), Clock.SYSTEM);

@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes readings, and the library's metrics of the JVM, in Prometheus' text format. It is loaded by the first scrape. */
+/**
+ * Writes readings, and the library's metrics of the JVM, in Prometheus' text format. It is loaded by the first scrape.
+ */
 final class PrometheusText {
     private static final PrometheusRegistry JVM = new PrometheusRegistry();
 

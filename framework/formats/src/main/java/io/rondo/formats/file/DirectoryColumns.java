@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the columns that Hive, Spark and DuckDB keep in names of directories, such as {@code year=2024}, and leave out of the files. */
+/**
+ * Finds the columns that Hive, Spark and DuckDB keep in names of directories, such as {@code year=2024}, and leave out
+ * of the files.
+ */
 final class DirectoryColumns {
     private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");

@@ -67,7 +67,10 @@ record PageCodec(CompressionCodecName name) implements BytesInputCompressor {
         return LZ4Factory.safeInstance().safeDecompressor();
     }
 
-    /** Old versions of Arrow wrote plain blocks under the same name. Those begin with literals, which read as a length of 256 MiB or more. */
+    /**
+     * Old versions of Arrow wrote plain blocks under the same name. Those begin with literals, which read as a length
+     * of 256 MiB or more.
+     */
     private static boolean hasHadoopsFrames(byte[] page, int length) {
         return page.length > 2 * Integer.BYTES
                 && Integer.toUnsignedLong(ByteBuffer.wrap(page).getInt()) <= length;

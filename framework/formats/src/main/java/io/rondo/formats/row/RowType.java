@@ -103,7 +103,10 @@ public final class RowType<R> implements ColumnType {
         return copy;
     }
 
-    /** The value of a field whose column the input lacks: its default, or null. Throws {@link BadValue} if the default does not fit. */
+    /**
+     * The value of a field whose column the input lacks: its default, or null. Throws {@link BadValue} if the default
+     * does not fit.
+     */
     public Object absent(int field) {
         Object value = defaults.get(field);
         if (value instanceof BadValue bad) {

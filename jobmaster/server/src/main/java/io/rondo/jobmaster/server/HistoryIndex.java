@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What filters need to know of the jobs in each directory of the history, in one file for each:
- * {@code /.rondo/history-index/DIRECTORY}. It only saves reading. An index may lack jobs, name removed ones, or be lost.
- * Blocks.
+ * {@code /.rondo/history-index/DIRECTORY}. It only saves reading. An index may lack jobs, name removed ones, or be
+ * lost. Blocks.
  */
 final class HistoryIndex {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryIndex.class);

@@ -13,7 +13,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Finds jobs in the history. With the {@link HistoryIndex} it reads one file for a thousand that do not match. Blocks. */
+/**
+ * Finds jobs in the history. With the {@link HistoryIndex} it reads one file for a thousand that do not match. Blocks.
+ */
 final class HistorySearch {
     /** An index is written again when it lacks so many jobs. */
     private static final int MAX_UNINDEXED = 20;
