@@ -8,6 +8,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.model.PathStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class JobListTest {
     private static final int FIRST = 960;
     private static final int LAST = FIRST + Integer.getInteger("rondo.jobs", 240);
-    private static final String INDEX = "/.rondo/history-index/0";
+    private static final String INDEX = "/.rondo/history/index/0";
     private static MiniCluster cluster;
 
     @BeforeAll
@@ -110,5 +111,17 @@ class JobListTest {
             System.out.println("searched in " + (System.nanoTime() - start) / 1_000_000 + " ms");
         }
         assertTrue(cluster.store().readAll(INDEX).length > 500);
+    }
+
+    @Test
+    void noIndexIsKeptWhereUsersCouldForgeIt() {
+        assertListed(number -> false, 50, JobFilter.of("nobody", "", ""));
+        assertEquals(
+                List.of("/.rondo/history"),
+                cluster.store().list("/.rondo").stream()
+                        .map(PathStatus::path)
+                        .filter(path ->
+                                cluster.store().directoryAdmin().summary(path).files() > 0)
+                        .toList());
     }
 }

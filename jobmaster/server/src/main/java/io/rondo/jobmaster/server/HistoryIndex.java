@@ -21,12 +21,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What filters need to know of the jobs in each directory of the history, in one file for each:
- * {@code /.rondo/history-index/DIRECTORY}. It only saves reading. An index may lack jobs, name removed ones, or be
+ * {@code /.rondo/history/index/DIRECTORY}. It only saves reading. An index may lack jobs, name removed ones, or be
  * lost. Blocks.
  */
 final class HistoryIndex {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryIndex.class);
-    private static final String DIRECTORY = StorePath.ENGINE_DIRECTORY + "/history-index";
+
+    /** Below the history, since users may add files elsewhere, and could hide jobs or exhaust the master with one. */
+    private static final String DIRECTORY = StorePath.ENGINE_DIRECTORY + "/history/index";
 
     private final FileStore store;
 
