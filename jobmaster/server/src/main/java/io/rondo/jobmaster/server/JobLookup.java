@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -28,8 +29,10 @@ import org.slf4j.LoggerFactory;
 /** Finds jobs in the master's memory and in the history, which is read on other threads. */
 final class JobLookup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobLookup.class);
-    /** Limited so that a list fits into a message. */
     static final int MAX_JOBS = 500;
+
+    /** A page must fit into a message, though names, failures and counters can make a job as large as 100 kB. */
+    static final int PAGE_BYTES = 2 << 20;
 
     private static final int THREADS = 4;
     /** Less than a client's timeout. */
@@ -137,16 +140,26 @@ final class JobLookup implements AutoCloseable {
         List<JobStatus> jobs = newest(most + 1, known.jobs(), written.jobs()).stream()
                 .filter(job -> number(job) >= written.searchedTo())
                 .toList();
-        if (jobs.size() > most) {
+        int shown = Math.min(most, fitting(jobs));
+        if (jobs.size() > shown) {
             return new JobList(
-                    jobs.subList(0, most),
+                    jobs.subList(0, shown),
                     known.setAside(),
                     incomplete,
-                    jobs.get(most - 1).job());
+                    jobs.get(shown - 1).job());
         }
         // Only the number of an id counts for the next page.
         return new JobList(
                 jobs, known.setAside(), incomplete, written.searchedTo() > 1 ? "j0-" + written.searchedTo() : "");
+    }
+
+    /** A page ends with the job that brings it to its size. */
+    private static int fitting(List<JobStatus> jobs) {
+        int count = 0;
+        for (int bytes = 0; count < jobs.size() && bytes < PAGE_BYTES; count++) {
+            bytes += Wire.of(JobStatus.class).encode(jobs.get(count)).length;
+        }
+        return count;
     }
 
     /** Merges both lists, since a job may be in both for a moment. */

@@ -1,7 +1,9 @@
 package io.rondo.jobmaster.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -42,5 +44,18 @@ class JobLookupTest {
                 "j1-8",
                 JobLookup.page(2, known, new HistorySearch.Found(jobs(8, 7), 7), false)
                         .next());
+    }
+
+    @Test
+    void aPageOfJobsWithHugeNamesEndsEarlyAndSaysWhereToGoOn() {
+        String name = "x".repeat(47_000);
+        List<JobStatus> huge = IntStream.rangeClosed(1, JobLookup.MAX_JOBS)
+                .mapToObj(number -> new JobStatus(
+                        "j1-" + number, 1, name, "ann", JobState.RUNNING, 0, 0, null, null, null, "", Map.of()))
+                .toList();
+        JobList page = JobLookup.page(
+                JobLookup.MAX_JOBS, new JobList(huge, List.of(), false, ""), HistorySearch.Found.NOTHING, false);
+        assertTrue(Wire.of(JobList.class).encode(page).length < 2 * JobLookup.PAGE_BYTES);
+        assertEquals(page.jobs().get(page.jobs().size() - 1).job(), page.next());
     }
 }
