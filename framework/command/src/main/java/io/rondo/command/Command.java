@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.CommandFailure;
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.SpellingSuggestion;
 import java.io.FileOutputStream;
@@ -150,7 +151,7 @@ public abstract class Command {
     /** Prints a result. With {@code --json} it is the only text on standard output. */
     protected final synchronized void print(String text) {
         if (!json || !printed) { // a signal may come just after the result
-            out.println(text);
+            out.println(ControlCharacters.escapedLines(text)); // it may quote other people
         }
         printed = true;
     }

@@ -1,6 +1,8 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.Excerpt;
 import io.rondo.base.text.Quantities;
 import io.rondo.command.ExitCode;
 import io.rondo.dfs.storage.LocalStorage;
@@ -24,6 +26,8 @@ import java.util.TreeMap;
 /** Formats jobs as text for people. */
 final class JobReport {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+    private static final int MAX_LISTED_CHARACTERS = 200;
 
     private JobReport() {}
 
@@ -92,8 +96,8 @@ final class JobReport {
                     Quantities.duration(job.millis(now)),
                     job.maps().done() + "/" + job.maps().tasks() + " maps "
                             + job.reduces().done() + "/" + job.reduces().tasks() + " red.",
-                    job.user(),
-                    job.name()));
+                    listed(job.user()),
+                    listed(job.name())));
             append(text, "  ", WaitNotice.text(job.waiting()));
         }
         for (SetAsideJob job : list.setAside()) {
@@ -103,7 +107,7 @@ final class JobReport {
                             + " %s%n  bin/jobs remove %s removes what is left of it.",
                     job.job(),
                     "set aside",
-                    job.name(),
+                    listed(job.name()),
                     job.cause(),
                     job.job()));
         }
@@ -111,6 +115,11 @@ final class JobReport {
             text.append("\nFor earlier ones, add --before ").append(list.next());
         }
         return text.append(missing).toString();
+    }
+
+    /** Everybody sees the list, so a name must neither forge a row nor push the others off the screen. */
+    private static String listed(String name) {
+        return ControlCharacters.escaped(Excerpt.shortened(String.valueOf(name), MAX_LISTED_CHARACTERS));
     }
 
     static String details(JobDetails details) {

@@ -22,4 +22,13 @@ public final class ControlCharacters {
         }
         return plain.toString();
     }
+
+    /** Like {@link #escaped}, but line feeds stay. A JSON document keeps its meaning. */
+    public static String escapedLines(String text) {
+        String[] lines = text.split("\n", -1);
+        for (int i = 0; i < lines.length; i++) {
+            lines[i] = escaped(lines[i]);
+        }
+        return String.join("\n", lines);
+    }
 }
