@@ -41,7 +41,7 @@ public final class AttemptLog implements LogSink {
 
     @Override
     public synchronized void add(byte[] bytes, int offset, int length) {
-        int head = laterBytes > 0 || shipper.isFull() ? 0 : Math.min(length, HEAD_BYTES - headBytes);
+        int head = laterBytes > 0 || shipper.isFull(attempt.job()) ? 0 : Math.min(length, HEAD_BYTES - headBytes);
         headBytes += head;
         queue(bytes, offset, head);
         if (head < length && end == LogEnd.NONE) {
@@ -73,14 +73,14 @@ public final class AttemptLog implements LogSink {
     }
 
     private void queue(byte[] bytes, int offset, int length) {
-        for (int done = 0; done < length && !shipper.overflows(); ) {
+        for (int done = 0; done < length && !shipper.overflows(attempt.job()); ) {
             if (unsent.isEmpty() || unsent.getLast().size() == LogProtocol.PIECE_BYTES) {
                 beginPiece();
             }
             int part = Math.min(
                     length - done, LogProtocol.PIECE_BYTES - unsent.getLast().size());
             unsent.getLast().write(bytes, offset + done, part);
-            shipper.charge(part);
+            shipper.charge(attempt.job(), part);
             done += part;
         }
     }
@@ -107,7 +107,7 @@ public final class AttemptLog implements LogSink {
         if (tail != null) {
             queueTail();
         }
-        if (headBytes + laterBytes == 0 || shipper.overflows()) {
+        if (headBytes + laterBytes == 0 || shipper.overflows(attempt.job())) {
             stored.complete(null);
             return stored;
         }

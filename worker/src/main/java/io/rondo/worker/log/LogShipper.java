@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,11 +40,15 @@ public final class LogShipper implements AutoCloseable {
     /** What a piece takes in memory besides its text, about. */
     private static final int PIECE_OVERHEAD = 256;
 
+    /** A job whose files are damaged would otherwise slow all logs down until it leaves the history. */
+    private static final int MAX_LONE_FAILURES = 5;
+
     private final Consumer<LogBatch> master;
     private final long maxBytes;
     private final Duration patience;
     private final long sender = ThreadLocalRandom.current().nextLong();
     private final AtomicLong heldBytes = new AtomicLong();
+    private final Map<String, Long> heldByJob = new ConcurrentHashMap<>();
     private final Outage outage = new Outage(LOG, "Storage for tasks' logs", Duration.ofSeconds(2), Clock.SYSTEM);
 
     /** A log is in this queue once for each of its unsent pieces. */
@@ -60,6 +65,7 @@ public final class LogShipper implements AutoCloseable {
     // The fields below belong to the sending thread.
     private final Map<String, Backlog> byJob = new LinkedHashMap<>();
     private long sequence;
+    private long storedBatches;
 
     private record Announced(String job, AttemptLog log) {}
 
@@ -70,11 +76,17 @@ public final class LogShipper implements AutoCloseable {
         private LogBatch batch;
 
         private final List<AttemptLog> ending = new ArrayList<>();
+
+        /** Failures in a row, each after a batch of another job was stored. */
+        private int loneFailures;
+
+        private long storedAtLastFailure;
     }
 
     /**
      * @param master stores a batch, or throws; after a USER error the batch is dropped
-     * @param maxBytes of unsent text; from half of it on, only the ends of logs are taken
+     * @param maxBytes of unsent text. A job holds no more than it leaves free, so that it cannot silence the others;
+     *     from half as much on, only the ends of its logs are taken.
      * @param patience the longest time for which the end of an attempt waits for its log
      */
     public LogShipper(Consumer<LogBatch> master, long maxBytes, Duration patience) {
@@ -88,22 +100,36 @@ public final class LogShipper implements AutoCloseable {
         return new AttemptLog(attempt, this);
     }
 
-    boolean isFull() {
-        return heldBytes.get() >= maxBytes / 2;
+    boolean isFull(String job) {
+        return heldBy(job) >= free() / 2;
     }
 
-    boolean overflows() {
-        return heldBytes.get() >= maxBytes;
+    boolean overflows(String job) {
+        return heldBy(job) >= free();
     }
 
-    void charge(int bytes) {
-        if (heldBytes.addAndGet(bytes) >= LogProtocol.PIECE_BYTES && !failing && urgent.availablePermits() == 0) {
+    private long heldBy(String job) {
+        return heldByJob.getOrDefault(job, 0L);
+    }
+
+    private long free() {
+        return maxBytes - heldBytes.get();
+    }
+
+    /** Returns the bytes of all jobs. */
+    private long hold(String job, long change) {
+        heldByJob.merge(job, change, (held, more) -> held + more == 0 ? null : held + more);
+        return heldBytes.addAndGet(change);
+    }
+
+    void charge(String job, int bytes) {
+        if (hold(job, bytes) >= LogProtocol.PIECE_BYTES && !failing && urgent.availablePermits() == 0) {
             urgent.release();
         }
     }
 
     synchronized void announce(String job, AttemptLog log) {
-        charge(PIECE_OVERHEAD);
+        charge(job, PIECE_OVERHEAD);
         announced.add(new Announced(job, log));
         if (thread == null) {
             thread = new DaemonThreads("worker-logs").newThread(this::run);
@@ -162,17 +188,28 @@ public final class LogShipper implements AutoCloseable {
         }
         try {
             master.accept(backlog.batch);
+            storedBatches++;
+            backlog.loneFailures = 0;
         } catch (RuntimeException e) {
-            if (!(e instanceof RondoException refusal && refusal.kind() == ErrorKind.USER)) {
+            if (!(e instanceof RondoException refusal && isLasting(refusal, backlog))) {
                 outage.failed(e.getMessage());
                 return;
             }
             LOG.warn("Logs of {} are dropped, since the master refuses them: {}", job, e.getMessage());
         }
-        backlog.batch.pieces().forEach(piece -> heldBytes.addAndGet(-size(piece)));
+        backlog.batch.pieces().forEach(piece -> hold(job, -size(piece)));
         backlog.batch = null;
         backlog.ending.forEach(AttemptLog::endIsStored);
         backlog.ending.clear();
+    }
+
+    /** An outage is waited out, however long it is: no job's logs are stored then. */
+    private boolean isLasting(RondoException refusal, Backlog backlog) {
+        if (refusal.kind() == ErrorKind.RESOURCE && storedBatches > backlog.storedAtLastFailure) {
+            backlog.loneFailures++;
+        }
+        backlog.storedAtLastFailure = storedBatches;
+        return refusal.kind() == ErrorKind.USER || backlog.loneFailures >= MAX_LONE_FAILURES;
     }
 
     private LogBatch nextBatch(String job, Backlog backlog) {

@@ -3,6 +3,7 @@ package io.rondo.worker.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -93,5 +94,38 @@ class LogShipperTest {
         }
         assertTrue(text().length() < 2 << 20);
         assertTrue(text().contains("logs come faster than they can be stored"));
+    }
+
+    @Test
+    void aJobThatFloodsLeavesRoomForTheLogOfAnother() {
+        CompletableFuture<Void> back = new CompletableFuture<>();
+        try (LogShipper shipper =
+                new LogShipper(batch -> back.thenRun(() -> sent.add(batch)).join(), 1 << 20, Duration.ofMinutes(1))) {
+            for (int i = 0; i < 50; i++) {
+                print(shipper, "j1-1", "x".repeat(100_000), 1).end(false, () -> {});
+            }
+            CompletableFuture<Void> end = print(shipper, "j1-2", "the cause", 1).end(true, () -> {});
+            back.complete(null);
+            end.join();
+        }
+        assertTrue(text().contains("the cause"));
+    }
+
+    @Test
+    void aLogThatAloneCannotBeStoredIsGivenUp() throws InterruptedException {
+        Consumer<LogBatch> master = batch -> {
+            if (batch.job().equals("j1-1")) {
+                throw new RondoException(ErrorKind.RESOURCE, "logs-not-stored", "A chunk is lost.", null);
+            }
+            sent.add(batch);
+        };
+        try (LogShipper shipper = new LogShipper(master, 1 << 20, Duration.ofHours(1))) {
+            CompletableFuture<Void> damaged = print(shipper, "j1-1", "one", 1).end(false, () -> {});
+            for (int others = 0; !damaged.isDone(); others++) {
+                assertTrue(others < 10);
+                print(shipper, "j1-2", "two", 1).end(false, () -> {});
+                assertEquals("j1-2", sent.take().job());
+            }
+        }
     }
 }
