@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The logs of attempts in a minicluster's threads, and in its store. */
 @Timeout(120)
@@ -174,6 +177,47 @@ class TaskLogsTest {
         }
         assertTrue(cluster.jobs().log(map(job, 1)).endsWith("are full]\n"));
         assertTrue(cluster.jobs().log(map(job, 2)).endsWith("are full]\nthe cause"));
+    }
+
+    @Test
+    void failuresDoNotMakeFullLogsGrowWithoutEnd() {
+        JobStatus job = run(cluster, "nothing", 1);
+        List<LogPiece> pieces = IntStream.range(0, 1_000)
+                .mapToObj(task -> new LogPiece(map(job, task), new byte[1], LogEnd.FAILED))
+                .toList();
+        try (TaskLogs logs = new TaskLogs(cluster.store(), 1_000)) {
+            logs.append(job, new LogBatch(job.job(), 7, 1, pieces)).join();
+        }
+        try (TaskLogs next = new TaskLogs(cluster.store(), 1_000)) {
+            next.append(job, batch(job, 2, 1_000, "one more", LogEnd.FAILED)).join();
+        }
+        assertTrue(cluster.jobs().log(map(job, 1_000)).endsWith("are full]\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void aLargeLogGrowsOnlyWhileAllKeepToTheirShareOfTheStore(double share, boolean grows) {
+        JobStatus job = run(cluster, "nothing", 1);
+        LogPiece large = new LogPiece(map(job, 1), new byte[512 << 10], LogEnd.NONE);
+        try (TaskLogs logs = new TaskLogs(cluster.store(), TaskLogs.JOB_BYTES, share)) {
+            logs.append(job, batch(job, 1, 0, "early", LogEnd.ENDED)).join();
+            logs.append(job, new LogBatch(job.job(), 7, 2, Collections.nCopies(16, large)))
+                    .join();
+            logs.append(job, batch(job, 3, 2, "late", LogEnd.ENDED)).join();
+        }
+        assertEquals("early", cluster.jobs().log(map(job, 0)));
+        assertEquals(grows, cluster.jobs().log(map(job, 2)).equals("late"));
+    }
+
+    @Test
+    void aBurstIsStoredInPartsSoThatTheMasterKeepsLittleMemoryForAJob() {
+        JobStatus job = run(cluster, "nothing", 1);
+        LogPiece large = new LogPiece(map(job, 0), new byte[512 << 10], LogEnd.NONE);
+        try (TaskLogs logs = new TaskLogs(cluster.store(), TaskLogs.JOB_BYTES)) {
+            logs.append(job, new LogBatch(job.job(), 7, 1, Collections.nCopies(6, large)))
+                    .join();
+        }
+        assertEquals(3, cluster.store().locate(directory(job) + "/text").size());
     }
 
     @Test

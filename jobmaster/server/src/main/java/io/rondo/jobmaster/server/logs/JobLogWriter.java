@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,19 +28,36 @@ final class JobLogWriter {
     /** What is kept of a failed attempt when the job's logs are full. */
     private static final int FAILURE_BYTES = 16 << 10;
 
+    /** Nothing is kept of later failures, since a job may have millions. */
+    private static final int MAX_FAILURES = 1_000;
+
+    /** Each job may have this much, and asks for room whenever it has grown by as much again. */
+    private static final int GRANT_BYTES = 8 << 20;
+
+    /** An open file keeps the memory of its largest sync, and the master has one for each job that prints. */
+    private static final int SYNC_BYTES = 1 << 20;
+
     private static final byte[] FULL = "\n[rondo: lines are left out here, since the logs of this job are full]\n"
             .getBytes(StandardCharsets.UTF_8);
 
     private final long maxBytes;
+    private final BooleanSupplier crowded;
     private final Map<Long, Long> lastOfSender = new HashMap<>();
     private final Closer open = new Closer();
     private final StoreOutput index;
     private final StoreOutput text;
     private long entries;
     private long position;
+    private long failures;
+    private long granted = GRANT_BYTES;
+    private boolean refused;
 
-    /** @param maxBytes of both files; beyond it only the ends of attempts are noted */
-    JobLogWriter(JobLogFiles files, long maxBytes) throws IOException {
+    /**
+     * @param maxBytes of both files; beyond it only the ends of attempts are noted
+     * @param crowded whether the logs of all jobs take too much of the store; may block
+     */
+    JobLogWriter(JobLogFiles files, long maxBytes, BooleanSupplier crowded) throws IOException {
+        this.crowded = crowded;
         this.maxBytes = maxBytes;
         try {
             index = open(files.store(), files.index(), IndexEntry.BYTES);
@@ -48,7 +66,7 @@ final class JobLogWriter {
             for (long stored = files.length(files.index()) / IndexEntry.BYTES; entries < stored; ) {
                 for (IndexEntry entry : files.entries(entries, stored)) {
                     lastOfSender.put(entry.sender(), entry.sequence());
-                    entries++;
+                    count(entry.end());
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -84,13 +102,14 @@ final class JobLogWriter {
     /** Returns when the batches are durable. */
     void append(List<LogBatch> batches) throws IOException {
         ByteArrayOutputStream added = new ByteArrayOutputStream();
+        long synced = position;
         for (LogBatch batch : batches) {
             if (batch.sequence() <= lastOfSender.getOrDefault(batch.sender(), 0L)) {
                 continue;
             }
             lastOfSender.put(batch.sender(), batch.sequence());
             for (LogPiece piece : batch.pieces()) {
-                boolean full = position + entries * IndexEntry.BYTES >= maxBytes;
+                boolean full = isFull();
                 if (!full || piece.end() != LogEnd.NONE) {
                     byte[] bytes = full ? shortened(piece) : piece.bytes();
                     text.write(bytes, 0, bytes.length);
@@ -103,7 +122,11 @@ final class JobLogWriter {
                                     batch.sequence())
                             .encode());
                     position += bytes.length;
-                    entries++;
+                    count(piece.end());
+                }
+                if (position - synced >= SYNC_BYTES) {
+                    text.sync();
+                    synced = position;
                 }
             }
         }
@@ -112,8 +135,29 @@ final class JobLogWriter {
         index.sync();
     }
 
-    private static byte[] shortened(LogPiece last) {
-        int kept = last.end() == LogEnd.FAILED ? Math.min(FAILURE_BYTES, last.bytes().length) : 0;
+    private void count(LogEnd end) {
+        entries++;
+        failures += end == LogEnd.FAILED ? 1 : 0;
+    }
+
+    private boolean isFull() {
+        long size = position + entries * IndexEntry.BYTES;
+        if (!refused && size >= granted) {
+            refused = crowded.getAsBoolean();
+            granted = size + GRANT_BYTES;
+            if (refused) {
+                LOG.warn(
+                        "Large logs of tasks are cut, since {} takes too much of the store. Lower rondo.history.",
+                        JobLogFiles.ROOT);
+            }
+        }
+        return refused || size >= maxBytes;
+    }
+
+    private byte[] shortened(LogPiece last) {
+        int kept = last.end() == LogEnd.FAILED && failures < MAX_FAILURES
+                ? Math.min(FAILURE_BYTES, last.bytes().length)
+                : 0;
         return ByteBuffer.allocate(FULL.length + kept)
                 .put(FULL)
                 .put(last.bytes(), last.bytes().length - kept, kept)

@@ -41,6 +41,9 @@ public final class TaskLogs implements AutoCloseable {
     /** The usual limit for the logs of one job, in bytes. */
     public static final long JOB_BYTES = 1L << 30;
 
+    /** Logs count against nobody's quota, so the store needs this protection. */
+    private static final double STORE_SHARE = 0.05;
+
     private static final int MAX_WAITING_BYTES = 32 << 20;
     private static final int READERS = 4;
     private static final long IDLE_SECONDS = 5;
@@ -53,6 +56,7 @@ public final class TaskLogs implements AutoCloseable {
 
     private final FileStore store;
     private final long jobBytes;
+    private final double storeShare;
     private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
     private final Map<String, BlockingQueue<Waiting>> queues = new HashMap<>();
     private final ExecutorService writers = Executors.newCachedThreadPool(new DaemonThreads("log-writer"));
@@ -62,6 +66,12 @@ public final class TaskLogs implements AutoCloseable {
 
     /** @param jobBytes the limit for the logs of one job */
     public TaskLogs(FileStore store, long jobBytes) {
+        this(store, jobBytes, STORE_SHARE);
+    }
+
+    /** @param storeShare from 0 to 1; while all logs take more of the store's space, only small ones grow */
+    public TaskLogs(FileStore store, long jobBytes, double storeShare) {
+        this.storeShare = storeShare;
         this.store = store;
         this.jobBytes = jobBytes;
     }
@@ -96,6 +106,13 @@ public final class TaskLogs implements AutoCloseable {
         return piece.bytes().length + IndexEntry.BYTES;
     }
 
+    /** False while a new leader of the namespace knows of no space. */
+    private boolean exceedShare() {
+        FileStore.Space space = store.space();
+        long size = space.used() + space.free();
+        return size > 0 && store.directoryAdmin().summary(JobLogFiles.ROOT).space() > storeShare * size;
+    }
+
     private BlockingQueue<Waiting> startWriter(JobLogFiles files) {
         BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
         writers.execute(() -> write(files, queue));
@@ -107,7 +124,7 @@ public final class TaskLogs implements AutoCloseable {
         List<Waiting> group = new ArrayList<>();
         RondoException refusal = RondoException.retryable("logs-wait", "The files of the logs were being closed.");
         try {
-            JobLogWriter writer = new JobLogWriter(files, jobBytes);
+            JobLogWriter writer = new JobLogWriter(files, jobBytes, this::exceedShare);
             try {
                 for (Waiting first; (first = queue.poll(IDLE_SECONDS, TimeUnit.SECONDS)) != null; group.clear()) {
                     group.add(first);
