@@ -4,6 +4,7 @@ import static io.rondo.base.text.Quantities.count;
 import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
 
+import io.rondo.base.config.Settings;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobProfile;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,6 +55,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
                         .values()
                         .stream()
                         .map(same -> merged(same, job.millis()))
+                        .map(finding -> withSettings(finding, job.submission().shownSettings()))
                         .filter(finding -> finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
                         .sorted(Comparator.comparingLong(Finding::millis).reversed())
                         .toList());
@@ -70,6 +73,25 @@ public record Diagnosis(String summary, List<Finding> findings) {
                                 : " This cause also shows in " + count(same.size() - 1L, "other stage") + "."),
                 worst.advice(),
                 worst.stage());
+    }
+
+    /** Of all that an advice names, a setting that the job has changed is the first suspect. */
+    private static Finding withSettings(Finding finding, Map<String, String> settings) {
+        String changed = Settings.jobDefaults().entrySet().stream()
+                .filter(usual -> !usual.getValue().equals(settings.getOrDefault(usual.getKey(), usual.getValue())))
+                .map(Map.Entry::getKey)
+                .filter(finding.advice()::contains)
+                .sorted()
+                .map(key -> key + "=" + settings.get(key))
+                .collect(Collectors.joining(" and "));
+        return changed.isEmpty()
+                ? finding
+                : new Finding(
+                        finding.cause(),
+                        finding.millis(),
+                        finding.evidence(),
+                        "First check " + changed + ", with which the job was submitted. " + finding.advice(),
+                        finding.stage());
     }
 
     private static boolean showsSlots(JobProfile job) {

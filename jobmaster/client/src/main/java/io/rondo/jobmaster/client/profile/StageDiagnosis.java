@@ -41,6 +41,11 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     private static final int MANY_TASKS = 200;
     private static final long TINY_TASK_MILLIS = 50;
 
+    /** On busy machines all is slower, so a task up to this length is tiny if its work is a small part of its time. */
+    private static final long SHORT_TASK_MILLIS = 500;
+
+    private static final double SMALL_WORK_SHARE = 0.25;
+
     /** Where two rules would explain the same time, only the more specific one speaks. */
     List<Finding> findings() {
         return Stream.of(
@@ -164,7 +169,14 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     }
 
     private boolean hasTinyTasks() {
-        return stage.finished() >= MANY_TASKS && WorkKind.total(stage) / stage.finished() < TINY_TASK_MILLIS;
+        boolean mostlyOverhead =
+                WorkKind.total(stage) < SMALL_WORK_SHARE * stage.millis().sum();
+        return stage.finished() >= MANY_TASKS
+                && meanWorkMillis() < (mostlyOverhead ? SHORT_TASK_MILLIS : TINY_TASK_MILLIS);
+    }
+
+    private long meanWorkMillis() {
+        return WorkKind.total(stage) / stage.finished();
     }
 
     private Optional<Finding> smallFiles() {
@@ -196,7 +208,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                         Cause.TINY_TASKS,
                         (double) stage.span(),
                         "Stage " + stage.name() + " ran " + count(stage.finished(), "task")
-                                + " that worked for less than " + duration(TINY_TASK_MILLIS)
+                                + " that worked for " + duration(Math.max(1, meanWorkMillis()))
                                 + " on average. Each had to be assigned, started and recorded.",
                         readsPartitions()
                                 ? "Use fewer partitions: in the program, or with rondo.reducers."

@@ -183,6 +183,24 @@ class DiagnosisTest {
     }
 
     @Test
+    void smallFilesAreFoundOnBusyMachinesToo() {
+        Map<String, Long> counters = Map.of(AttemptRun.INPUT_FILES, 1L, "rondo.map-user-code-ms", 96L);
+        assertOnly(Cause.SMALL_FILES, "300 files of 700 B", maps(300, new Cost(630, 700, counters)));
+        assertHealthy(maps(300, new Cost(120, 700, counters)));
+    }
+
+    @Test
+    void anAdviceBeginsWithThoseOfItsSettingsThatTheJobHasChanged() {
+        PlayedJob job = maps(2_000, new Cost(5, 100)).setting("rondo.speculation", "false");
+        assertTrue(advice(job.setting("rondo.split-size", "1k")).startsWith("First check rondo.split-size=1k, with"));
+        assertTrue(advice(job.setting("rondo.split-size", "64m")).startsWith("Use fewer tasks"));
+    }
+
+    private static String advice(PlayedJob job) {
+        return Diagnosis.of(job.profile(JobState.SUCCEEDED)).findings().get(0).advice();
+    }
+
+    @Test
     void mergingCountsAsSpillingOnlyIfSpillsWentToDisk() {
         assertHealthy(maps(
                 8, new Cost(5_000, 9_000, Map.of(AttemptRun.SPILLED_BYTES, 9_000L, "rondo.map-merging-ms", 3_000L))));

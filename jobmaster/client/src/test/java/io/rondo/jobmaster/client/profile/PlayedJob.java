@@ -27,6 +27,7 @@ final class PlayedJob {
     private final int maps;
     private final int reduces;
     private final Map<AttemptId, List<AttemptRun>> tasks = new TreeMap<>();
+    private final Map<String, String> settings = new HashMap<>();
     private long end;
 
     /** What a task takes on a worker. */
@@ -39,6 +40,11 @@ final class PlayedJob {
     PlayedJob(int maps, int reduces) {
         this.maps = maps;
         this.reduces = reduces;
+    }
+
+    PlayedJob setting(String key, String value) {
+        settings.put(key, value);
+        return this;
     }
 
     PlayedJob pause(long millis) {
@@ -95,7 +101,7 @@ final class PlayedJob {
                         null,
                         "",
                         Map.of()),
-                new JobSubmission("id", "job", "ann", null, "", "", maps, reduces, List.of(), Map.of()),
+                new JobSubmission("id", "job", "ann", null, "", "", maps, reduces, List.of(), settings),
                 SUBMITTED + end);
         tasks.values().forEach(profiler::add);
         return profiler.profile();
