@@ -17,6 +17,7 @@ import static io.rondo.web.html.Widgets.time;
 import io.rondo.base.config.Settings;
 import io.rondo.base.text.Excerpt;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.profile.Diagnosis;
 import io.rondo.jobmaster.client.profile.Finding;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
@@ -38,7 +39,10 @@ import java.util.TreeMap;
 
 /** One job: first what went wrong and why it took its time, then the measurements behind that. */
 record JobPage(JobProfile job) {
-    Page page() {
+    Page page(JobClient client) {
+        Diagnosis diagnosis = Diagnosis.of(job);
+        boolean waited =
+                diagnosis.findings().stream().anyMatch(finding -> finding.cause() == Finding.Cause.WAITING_FOR_SLOTS);
         JobStatus status = job.status();
         return Page.of(
                 Area.JOBS,
@@ -70,7 +74,8 @@ record JobPage(JobProfile job) {
                                         status.waiting().text()),
                         isEmpty(status.note()) ? null : notice("warning", status.note()),
                         failure()),
-                diagnosis(),
+                diagnosis(diagnosis),
+                tag("div", waited ? JobsAhead.section(client, status) : null),
                 section("graph", "Stages", new StageGraphChart(job).html()),
                 section(
                         "timeline",
@@ -136,8 +141,7 @@ record JobPage(JobProfile job) {
                 earlier);
     }
 
-    private Html diagnosis() {
-        Diagnosis diagnosis = Diagnosis.of(job);
+    private Html diagnosis(Diagnosis diagnosis) {
         return section(
                 "why",
                 job.status().state().isFinal()

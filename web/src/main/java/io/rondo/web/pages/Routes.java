@@ -25,7 +25,7 @@ public final class Routes {
         return Optional.ofNullable(
                 switch (pattern) {
                     case "", "jobs" -> JobListPage.of(jobs, parameters);
-                    case "jobs/*" -> new JobPage(jobs.profile(path.get(1))).page();
+                    case "jobs/*" -> new JobPage(jobs.profile(path.get(1))).page(jobs);
                     case "jobs/*/attempts" -> AttemptListPage.of(jobs, path.get(1), parameters);
                     case "jobs/*/attempts/*" ->
                         AttemptPage.of(jobs, path.get(1), path.get(3), parameters)
