@@ -102,7 +102,7 @@ final class MiniClusterCommand extends DaemonCommand {
             cluster.processes().forEach((name, process) -> System.out.println(name + " pid " + process.pid()));
             new TreeMap<>(cluster.processes()).forEach((name, process) -> {
                 System.out.println("Metrics of " + name + " at " + cluster.metrics(name));
-                monitor(name, List.of(new DaemonProcessHealth(process)));
+                monitor(name, List.of(new DaemonProcessHealth(name, process)));
             });
             addresses = cluster.addresses();
         } else {
