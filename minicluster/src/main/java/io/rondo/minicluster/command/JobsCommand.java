@@ -9,6 +9,7 @@ import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
@@ -75,7 +76,7 @@ final class JobsCommand extends ClusterCommand {
         boolean known = ALONE.contains(verb) && words.size() == 1 || WITH_NAME.contains(verb) && words.size() == 2;
         known |= verb.equals("logs") && (words.size() == 2 || words.size() == 3);
         if (!known) {
-            throw new UsageException("Unknown action. Use one of: " + ACTIONS + ".", null);
+            throw WrongAction.of(words, ACTIONS);
         }
         boolean json = line.hasOption("json");
         try (JobShutdownHook hook = JobShutdownHook.guard(json ? this::print : document -> {}, interruption(words));
@@ -109,7 +110,11 @@ final class JobsCommand extends ClusterCommand {
                     print(
                             json
                                     ? JobJson.job(end, outputs(jobs, end.job()))
-                                    : end.job() + " " + ProgressDisplay.word(end.state()) + ".");
+                                    : end.job()
+                                            + (end.state() == JobState.KILLED
+                                                    ? " "
+                                                    : " was not killed: it had already ")
+                                            + ProgressDisplay.word(end.state()) + ".");
                 }
                 case "logs" ->
                     new LogsAction(jobs, words.subList(1, words.size()), json, results()).run(line.hasOption("follow"));

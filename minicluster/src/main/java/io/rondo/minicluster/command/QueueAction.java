@@ -3,7 +3,6 @@ package io.rondo.minicluster.command;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.JsonObject;
-import io.rondo.command.Command.UsageException;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueInfo;
@@ -23,7 +22,8 @@ import java.util.Optional;
 
 /** {@code bin/jobs queue}: lists the queues, after a change if one is asked for. */
 final class QueueAction {
-    static final String USAGE = "queue [set NAME [KEY=VALUE…] | remove NAME | load FILE]";
+    private static final String CHANGES = "set NAME [KEY=VALUE…] | remove NAME | load FILE";
+    static final String USAGE = "queue [" + CHANGES + "]";
 
     private static final int MAX_FILE_BYTES = 1 << 20;
 
@@ -46,7 +46,7 @@ final class QueueAction {
         if (verb.equals("load") && words.size() == 1) {
             return new ChangeQueues(rules(Path.of(words.get(0))), List.of(), true);
         }
-        throw new UsageException("Unknown action. Use: " + USAGE + ".", null);
+        throw WrongAction.of(List.of(verb), "list | " + CHANGES);
     }
 
     private static List<QueueRule> rules(Path file) {

@@ -151,7 +151,7 @@ final class RingCommand extends ClusterCommand {
                 yield ring -> NodeActions.weigh(ring, words.get(1), weight);
             }
             case "remove 2" -> ring -> NodeActions.remove(ring, words.get(1));
-            default -> throw new UsageException("Unknown action. Use one of: " + ACTIONS + ".", null);
+            default -> throw WrongAction.of(words, ACTIONS);
         };
     }
 

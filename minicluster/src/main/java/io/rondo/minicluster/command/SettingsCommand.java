@@ -6,7 +6,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.client.engine.ClusterEngine;
-import io.rondo.command.Command.UsageException;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
@@ -56,7 +55,7 @@ final class SettingsCommand extends ClusterCommand {
                     case "daemons 2" -> SettingsReport.daemons(named(daemons(line), words.get(1)), true);
                     case "differences 1" -> SettingsReport.differences(daemons(line));
                     case "job 2" -> job(line, words.get(1));
-                    default -> throw new UsageException("Unknown action. Use one of: " + ACTIONS + ".", null);
+                    default -> throw WrongAction.of(words, ACTIONS);
                 });
     }
 
