@@ -393,7 +393,10 @@ public final class JobMaster implements AutoCloseable {
             runningEffects.remove(requested);
             submitWithoutReply(new JobCommand.HistoryWritten(job));
         } catch (RuntimeException | Error e) {
-            LOG.info("{} is not in the history yet: {}", job, e.toString());
+            // A repeated request may come after the job was written and forgotten.
+            if (!(e instanceof RondoException known && known.is(ErrorCode.NO_SUCH_JOB))) {
+                LOG.info("{} is not in the history yet: {}", job, e.toString());
+            }
             timer.schedule(() -> runningEffects.remove(requested), HISTORY_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
