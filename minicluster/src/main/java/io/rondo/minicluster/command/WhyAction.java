@@ -4,6 +4,7 @@ import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.profile.Diagnosis;
 import io.rondo.jobmaster.client.profile.Finding;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 
 /** {@code bin/jobs why}: says why a job took as long as it did, and what to change. */
@@ -12,7 +13,8 @@ final class WhyAction {
 
     static String text(JobProfile job) {
         Diagnosis diagnosis = Diagnosis.of(job);
-        StringBuilder text = new StringBuilder(diagnosis.summary());
+        StringBuilder text =
+                new StringBuilder(state(job.status().job(), job.status().state()) + diagnosis.summary());
         for (Finding finding : diagnosis.findings()) {
             text.append("\n" + finding.cause().title() + ", up to " + Quantities.duration(finding.millis()) + ":\n  "
                     + finding.evidence() + "\n  " + finding.advice());
@@ -40,5 +42,15 @@ final class WhyAction {
                 .with("millis", finding.millis())
                 .with("evidence", finding.evidence())
                 .with("advice", finding.advice());
+    }
+
+    /** Whoever asks this about a failed job most likely wants to know why it failed. */
+    private static String state(String job, JobState state) {
+        return switch (state) {
+            case SUCCEEDED -> "";
+            case FAILED -> job + " failed; bin/jobs show " + job + " says why. This is where its time went.\n";
+            case KILLED -> job + " was killed. This is where its time went.\n";
+            default -> job + " has not ended. This is where its time has gone so far.\n";
+        };
     }
 }
