@@ -47,8 +47,8 @@ class NewJobTest {
         assertRefused("there/precious", "precious is a file.");
         assertRefused("there/precious/new", "precious is a file, so there can be no");
         assertRefused(".", "is not empty");
-        assertRefused("''", "usage: bin/new-job DIR");
-        assertRefused("a b", "usage: bin/new-job DIR");
+        assertRefused("''", "usage: bin/new-job [--json] DIR");
+        assertRefused("a b", "usage: bin/new-job [--json] DIR");
         assertRefused("--overwrite there", "Unknown option --overwrite.");
         assertEquals("mine", Files.readString(precious));
         try (Stream<Path> left = Files.list(directory)) {
