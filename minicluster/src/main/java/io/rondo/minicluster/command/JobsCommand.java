@@ -70,12 +70,10 @@ final class JobsCommand extends ClusterCommand {
     protected ExitCode run(CommandLine line) throws InterruptedException {
         List<String> words = line.getArgList();
         String verb = words.isEmpty() ? "" : words.get(0);
-        if (verb.equals("queue")) {
-            return queue(line, new QueueAction(words.subList(1, words.size())));
-        }
+        QueueAction queue = verb.equals("queue") ? new QueueAction(words.subList(1, words.size())) : null;
         boolean known = ALONE.contains(verb) && words.size() == 1 || WITH_NAME.contains(verb) && words.size() == 2;
         known |= verb.equals("logs") && (words.size() == 2 || words.size() == 3);
-        if (!known) {
+        if (!known && queue == null) {
             throw WrongAction.of(words, ACTIONS);
         }
         boolean json = line.hasOption("json");
@@ -118,6 +116,7 @@ final class JobsCommand extends ClusterCommand {
                 }
                 case "logs" ->
                     new LogsAction(jobs, words.subList(1, words.size()), json, results()).run(line.hasOption("follow"));
+                case "queue" -> print(queue.run(jobs, json));
                 case "remove" -> remove(connection, words.get(1));
                 case "workers" -> {
                     List<WorkerInfo> workers = jobs.workers();
@@ -132,13 +131,6 @@ final class JobsCommand extends ClusterCommand {
             if (json && Set.of("remove", "drain", "undrain").contains(verb)) {
                 print(Json.of(Map.of("done", verb + " " + words.get(1))));
             }
-        }
-        return ExitCode.SUCCEEDED;
-    }
-
-    private ExitCode queue(CommandLine line, QueueAction action) {
-        try (ClusterEngine connection = connect(line)) {
-            print(action.run(connection.jobs(), line.hasOption("json")));
         }
         return ExitCode.SUCCEEDED;
     }
