@@ -11,23 +11,24 @@ import java.util.SplittableRandom;
  * samples. For one thread.
  */
 public final class KeySample {
-    private static final int MAX_KEY_BYTES = 512;
 
     private final List<byte[]> kept = new ArrayList<>();
     private final int size;
+    private final int maxKeyBytes;
     private final SplittableRandom random;
     private long seen;
 
-    /** @param size the most keys that are kept */
-    public KeySample(int size, long seed) {
+    /**
+     * @param size the most keys that are kept
+     * @param maxKeyBytes longer keys are cut, so keys that share so many bytes fall into one range
+     */
+    public KeySample(int size, int maxKeyBytes, long seed) {
         this.size = size;
+        this.maxKeyBytes = maxKeyBytes;
         this.random = new SplittableRandom(seed);
     }
 
-    /**
-     * Offers a key. Only the beginning that names its group is kept, since a range never divides a group, and of that
-     * at most 512 bytes. So keys that share more fall into one range.
-     */
+    /** Offers a key. Only the beginning that names its group is kept, since a range never divides a group. */
     public <K> void add(K key, Codec<K> codec) {
         seen++;
         if (seen <= size) {
@@ -40,9 +41,9 @@ public final class KeySample {
         }
     }
 
-    private static <K> byte[] beginning(K key, Codec<K> codec) {
+    private <K> byte[] beginning(K key, Codec<K> codec) {
         byte[] encoded = codec.encode(key);
-        return Arrays.copyOf(encoded, Math.min(MAX_KEY_BYTES, codec.groupLength(encoded, 0, encoded.length)));
+        return Arrays.copyOf(encoded, Math.min(maxKeyBytes, codec.groupLength(encoded, 0, encoded.length)));
     }
 
     /** The keys that were kept, each with the number of records that it stands for. */

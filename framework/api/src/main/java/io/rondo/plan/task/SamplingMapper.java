@@ -16,12 +16,15 @@ final class SamplingMapper implements Mapper<Object, Object, Object, Object> {
     private static final int MAX_SAMPLES = 100_000;
 
     private final Codec<Object> keys;
+    /** The samples of all tasks must fit into the memory of the planning task. */
+    private static final int MAX_KEY_BYTES = 512;
+
     private final KeySample sample;
 
     SamplingMapper(Operation.Sample operation, int task, int tasks) {
         this.keys = operation.format().keys();
-        this.sample =
-                new KeySample(Math.min(MAX_SAMPLES, SAMPLES_PER_RANGE * operation.partitions()) / tasks + 1, task);
+        this.sample = new KeySample(
+                Math.min(MAX_SAMPLES, SAMPLES_PER_RANGE * operation.partitions()) / tasks + 1, MAX_KEY_BYTES, task);
     }
 
     @Override

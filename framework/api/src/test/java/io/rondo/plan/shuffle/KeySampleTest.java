@@ -11,7 +11,7 @@ class KeySampleTest {
     @Test
     void manyKeysLeaveABoundedSampleOfEarlyAndLateOnes() {
         Codec<Integer> codec = Codecs.key(DataType.of(Integer.class));
-        KeySample sample = new KeySample(50_000, 0);
+        KeySample sample = new KeySample(50_000, 512, 0);
         for (int i = 0; i < 200_000; i++) {
             sample.add(i / 50_000, codec);
         }

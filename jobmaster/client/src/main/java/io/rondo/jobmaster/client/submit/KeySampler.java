@@ -82,7 +82,7 @@ final class KeySampler {
             }
         }
         List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
-        SamplingHost host = new SamplingHost(context, new KeySample(MAX_KEYS, 0));
+        SamplingHost host = new SamplingHost(context, new KeySample(MAX_KEYS, Integer.MAX_VALUE, 0));
         int chosen = Math.min(MAX_SPLITS, tasks.size());
         for (int i = 0; i < chosen; i++) {
             MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
