@@ -1,6 +1,5 @@
 package io.rondo.spark;
 
-import java.nio.file.StandardCopyOption;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -55,10 +55,11 @@ final class SparkDriver implements AutoCloseable {
             conf.setIfMissing("spark.driver.host", "127.0.0.1").setIfMissing("spark.ui.enabled", "false");
         }
         if (master.matches("local(\\[.*])?")) {
-// Spark's ports deserialise what any user of this machine sends. For these masters it makes up the secret itself.
-conf.setIfMissing("spark.authenticate", "true");
-}
-Thread thread = Thread.currentThread();
+            // Spark's ports deserialise what any user of this machine sends. For these masters it makes up the secret
+            // itself.
+            conf.setIfMissing("spark.authenticate", "true");
+        }
+        Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(SPARK_LOADER);
         try {
@@ -111,9 +112,9 @@ Thread thread = Thread.currentThread();
         }
         try {
             // A copy that fails halfway must not pass for the file in the next job.
-Path partial = shipped.resolve("partial");
-Files.copy(LocalStorage.path(artifact.uri()), partial, StandardCopyOption.REPLACE_EXISTING);
-Files.move(partial, copy);
+            Path partial = shipped.resolve("partial");
+            Files.copy(LocalStorage.path(artifact.uri()), partial, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(partial, copy);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

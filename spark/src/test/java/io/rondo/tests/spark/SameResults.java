@@ -1,5 +1,4 @@
 package io.rondo.tests.spark;
-import org.apache.spark.SparkEnv;
 
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
@@ -30,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.apache.spark.SparkEnv;
 
 /**
  * Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random
@@ -43,7 +43,7 @@ final class SameResults implements Workflow {
     @Override
     public void run(Jobs jobs, Args args) throws Exception {
         require(true, SparkEnv.get().conf().getBoolean("spark.authenticate", false));
-formatsPassThroughAFileSystemOfHadoop(jobs);
+        formatsPassThroughAFileSystemOfHadoop(jobs);
         programsSeeRondosKryo(jobs);
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
