@@ -148,13 +148,11 @@ final class AccessTable implements AutoCloseable {
         }
         zooKeeperRows();
         for (RpcMethod<?, ?> method : methods()) {
+            boolean ofStore =
+                    method.name().startsWith("cluster/") && !method.name().endsWith("settings");
             row(
                     method.name(),
-                    actor -> call(
-                            actor,
-                            method.name().startsWith("cluster/") ? leader : cluster.master(),
-                            method,
-                            sample(method.request(), "")));
+                    actor -> call(actor, ofStore ? leader : cluster.master(), method, sample(method.request(), "")));
         }
         return table.toString();
     }
