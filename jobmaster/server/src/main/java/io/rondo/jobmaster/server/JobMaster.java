@@ -1,7 +1,6 @@
 package io.rondo.jobmaster.server;
 
 import io.rondo.base.error.ErrorCode;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.Closer;
@@ -36,45 +35,32 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
-import io.rondo.jobmaster.server.core.FinishedJob;
 import io.rondo.jobmaster.server.core.JobAttempts;
 import io.rondo.jobmaster.server.core.JobCommand;
 import io.rondo.jobmaster.server.core.JobCore;
 import io.rondo.jobmaster.server.core.JobEffect;
 import io.rondo.jobmaster.server.core.JobIds;
 import io.rondo.jobmaster.server.core.JobRecord;
-import io.rondo.jobmaster.server.core.StoreJob;
 import io.rondo.jobmaster.server.logs.TaskLogs;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A candidate for jobmaster. It runs the core while it is elected, and serves its RPC methods. */
 public final class JobMaster implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JobMaster.class);
     private static final long TICK_MILLIS = 500;
     private static final long RETRY_MILLIS = 500;
-    /** How long to wait after a job could not be written to the history. */
-    private static final long HISTORY_RETRY_MILLIS = 10_000;
-
     private final Closer parts = new Closer();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-timer"));
     private final LongPolls jobPolls = new LongPolls(timer);
     private final LongPolls workerPolls = new LongPolls(timer);
-    private final PerJobExecutor storeWork = new PerJobExecutor();
-    private final Set<RequestedEffect> runningEffects = ConcurrentHashMap.newKeySet();
-    private final StoreEffects storeEffects;
-    private final JobHistory history;
+    private final EffectRunner effects;
     private final JobLookup lookup;
     private final TaskLogs logs;
     private final JobProfiles profiles;
@@ -88,9 +74,6 @@ public final class JobMaster implements AutoCloseable {
 
     private volatile LeaderHost<JobCommand, JobRecord, JobEffect> host;
 
-    /** An effect, and the term that asked for it. */
-    private record RequestedEffect(long epoch, JobEffect.OnStore effect) {}
-
     private JobMaster(
             JobMasterSettings settings,
             RpcNetwork network,
@@ -98,13 +81,13 @@ public final class JobMaster implements AutoCloseable {
             FileStore store,
             SnapshotStore snapshots,
             AccessControl control) {
-        storeEffects =
-                new StoreEffects(store, coordination, Runtime.getRuntime().maxMemory());
         longestPoll = settings.workerTimeout().toMillis() / 3;
         groups = control.groups();
         parts.add(timer::shutdownNow);
-        parts.add(storeWork);
-        history = new JobHistory(store, coordination::level);
+        JobHistory history = new JobHistory(store, coordination::level);
+        StoreEffects onStore =
+                new StoreEffects(store, coordination, Runtime.getRuntime().maxMemory());
+        effects = parts.add(new EffectRunner(onStore, history, timer, this::await, this::submitWithoutReply));
         HistorySearch search = new HistorySearch(history, new HistoryIndex(store));
         lookup = parts.add(new JobLookup(history, search));
         profiles =
@@ -351,7 +334,7 @@ public final class JobMaster implements AutoCloseable {
         now.submit(command).whenComplete((reply, failure) -> {
             if (failure instanceof RondoException refused && refused.is(ErrorCode.DECIDED_OTHERWISE)) {
                 String job = ((JobCommand.Advance) command).job();
-                now.term().ifPresent(term -> runOnStore(term, new JobEffect.ReadDecision(job)));
+                now.term().ifPresent(term -> effects.run(term, new JobEffect.ReadDecision(job)));
             } else if (failure instanceof RondoException passing && passing.is(ErrorCode.SUSPENDED)) {
                 timer.schedule(() -> submitWithoutReply(command), RETRY_MILLIS, TimeUnit.MILLISECONDS);
             }
@@ -365,112 +348,8 @@ public final class JobMaster implements AutoCloseable {
         } else if (effect instanceof JobEffect.Advance advance) {
             submitWithoutReply(new JobCommand.Advance(advance.job()));
         } else {
-            runOnStore(term, (JobEffect.OnStore) effect);
+            effects.run(term, (JobEffect.OnStore) effect);
         }
-    }
-
-    /** Runs an effect unless it already runs, since the core requests it again and again until it is done. */
-    private void runOnStore(Term term, JobEffect.OnStore effect) {
-        RequestedEffect requested = new RequestedEffect(term.epoch(), effect);
-        if (runningEffects.add(requested)) {
-            boolean written = effect instanceof JobEffect.WriteHistory;
-            storeWork.run(effect.job(), () -> {
-                if (written) {
-                    writeHistory(requested);
-                } else {
-                    tryOnStore(term, requested);
-                }
-            });
-        }
-    }
-
-    /** After a failure the core requests this again, as long as the job is in memory. */
-    private void writeHistory(RequestedEffect requested) {
-        String job = requested.effect().job();
-        try {
-            history.write(await(new JobCommand.AskFinished(job), FinishedJob.class));
-            storeEffects.forgetDecision(job);
-            runningEffects.remove(requested);
-            submitWithoutReply(new JobCommand.HistoryWritten(job));
-        } catch (RuntimeException | Error e) {
-            // A repeated request may come after the job was written and forgotten.
-            if (!(e instanceof RondoException known && known.is(ErrorCode.NO_SUCH_JOB))) {
-                LOG.info("{} is not in the history yet: {}", job, e.toString());
-            }
-            timer.schedule(() -> runningEffects.remove(requested), HISTORY_RETRY_MILLIS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /**
-     * Repeats an effect after a passing failure while this process leads. After any other failure the effect is no
-     * longer needed.
-     */
-    private void tryOnStore(Term term, RequestedEffect requested) {
-        JobEffect.OnStore effect = requested.effect();
-        try {
-            Optional<JobCommand> result = onStore(term, effect);
-            runningEffects.remove(requested);
-            result.ifPresent(this::submitWithoutReply);
-        } catch (RondoException e) {
-            if (e.kind() == ErrorKind.RETRYABLE && !term.isOver()) {
-                LOG.info("{} failed and will be repeated: {}", effect, e.getMessage());
-                timer.schedule(
-                        () -> storeWork.run(effect.job(), () -> tryOnStore(term, requested)),
-                        RETRY_MILLIS,
-                        TimeUnit.MILLISECONDS);
-            } else {
-                LOG.debug("{} is no longer needed: {}", effect, e.getMessage());
-                runningEffects.remove(requested);
-            }
-        } catch (RuntimeException | Error e) { // the job must not wait for ever
-            runningEffects.remove(requested);
-            if (!(effect instanceof JobEffect.ReadSplits)) {
-                // if the splits cannot be read, maps only run farther from their data
-                submitWithoutReply(failed(effect, e));
-            }
-            LOG.error("{} failed", effect, e); // last, since a lack of memory may end this too
-        }
-    }
-
-    private static JobCommand failed(JobEffect.OnStore effect, Throwable e) {
-        return e instanceof OutOfMemoryError
-                ? new JobCommand.StoreFailed(
-                        effect.job(),
-                        ErrorKind.INTERNAL,
-                        ErrorCode.OUT_OF_MEMORY.text(),
-                        "The jobmaster has too little memory for the job's outputs. Give it more with RONDO_HEAP_MB.")
-                : new JobCommand.StoreFailed(effect.job(), ErrorKind.INTERNAL, "internal", effect + " failed: " + e);
-    }
-
-    private Optional<JobCommand> onStore(Term term, JobEffect.OnStore effect) {
-        if (effect instanceof JobEffect.ForgetDecision) {
-            LOG.warn("{} will not be in the history: more jobs ended than could be written", effect.job());
-            storeEffects.forgetDecision(effect.job());
-            return Optional.empty();
-        }
-        StoreJob job = await(new JobCommand.AskStoreJob(effect), StoreJob.class);
-        if (effect instanceof JobEffect.ReadSplits) {
-            return Optional.of(storeEffects.readSplits(job));
-        }
-        if (effect instanceof JobEffect.ReserveInStore) {
-            return Optional.of(storeEffects.reserve(job));
-        }
-        if (effect instanceof JobEffect.PrepareInStore) {
-            return Optional.of(storeEffects.prepare(job));
-        }
-        if (effect instanceof JobEffect.PublishInStore) {
-            return Optional.of(storeEffects.publish(job, term));
-        }
-        if (effect instanceof JobEffect.FinishInStore) {
-            return Optional.of(storeEffects.finish(job));
-        }
-        if (effect instanceof JobEffect.RemoveSetAside) {
-            return Optional.of(storeEffects.remove(job));
-        }
-        boolean commit = storeEffects
-                .readDecision(effect.job())
-                .orElseThrow(() -> RondoException.retryable("undecided", "The decision is not there yet."));
-        return Optional.of(new JobCommand.DecisionKnown(effect.job(), commit));
     }
 
     /**
