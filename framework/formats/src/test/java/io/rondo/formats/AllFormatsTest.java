@@ -368,4 +368,15 @@ class AllFormatsTest {
                 MemoryFile.text("{\"_id\":\"5f1\",\"id\":\"ann\"}\n{\"_id\":\"5f2\"}")
                         .rows(Json.rows("in", User.class)));
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNullInTheOnlyColumnOfAPartitionIsARow(Format format) throws IOException {
+        record Note(String note) {}
+        record Dated(int year, String note) {}
+        byte[] bytes = MemoryFile.of(format.output(), Note.class, List.of(new Note(null), new Note("a"))).bytes;
+        assertEquals(
+                List.of(new Dated(2024, null), new Dated(2024, "a")),
+                new MemoryFile("year=2024/part", bytes).rows(format.input(Dated.class)));
+    }
 }

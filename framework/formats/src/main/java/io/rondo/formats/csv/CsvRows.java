@@ -57,9 +57,7 @@ final class CsvRows<R> extends LineRows<R> {
             }
             readHeaderOfFile();
         }
-        // An empty line is a row only where that is how a null is written.
-        if (line.length == 0
-                && !(width == 1 && scalars[0].nullable() && options.nullText().isEmpty())) {
+        if (line.length == 0 && !emptyLineIsRow()) {
             return null;
         }
         try {
@@ -69,6 +67,13 @@ final class CsvRows<R> extends LineRows<R> {
                     ? e
                     : new BadValue(e.getMessage() + ". " + MULTILINE, e.getCause());
         }
+    }
+
+    /** An empty line is a row only where that is how a null in the file's only column is written. */
+    private boolean emptyLineIsRow() {
+        return width == 1
+                && options.nullText().isEmpty()
+                && IntStream.range(0, positions.length).allMatch(i -> positions[i] != 0 || scalars[i].nullable());
     }
 
     private R row(ByteView line) {
