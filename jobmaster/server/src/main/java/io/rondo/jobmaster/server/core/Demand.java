@@ -98,12 +98,12 @@ record Demand(
     }
 
     /**
-     * How many tasks may start under a limit. Slots of early attempts are always open to their own job, since these
-     * attempts would otherwise wait for ever.
+     * How many tasks may start under a limit. Slots of early attempts are open to their own job up to the limit, since
+     * these attempts would otherwise wait for ever.
      *
      * @param queue the sums of the queue that has the limit
      */
     int room(Demand queue, int limit) {
-        return Math.max(0, limit - queue.slots) + slots - working;
+        return Math.min(Math.max(0, limit - queue.working), Math.max(0, limit - queue.slots) + slots - working);
     }
 }

@@ -194,11 +194,13 @@ final class TaskScheduler {
                     && (!oneWaits || queued.demand().waiting() > 0)
                     && queued.demand().early() == shares.total().early()
                     && !job.failsOn(worker.id())) {
+                int started = 0;
                 for (Stage stage : job.schedule().all(Readiness.EARLY)) {
                     int room = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : earlyRoom(job, stage);
-                    if (room > 0) {
-                        chooseTasks(job, stage, room);
-                    }
+                    started += room > 0 ? chooseTasks(job, stage, room) : 0;
+                }
+                if (started > 0) {
+                    return; // the sums do not have these attempts yet, and would let a second job start early
                 }
             }
         }

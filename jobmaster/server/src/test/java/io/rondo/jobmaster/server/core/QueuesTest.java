@@ -216,4 +216,12 @@ class QueuesTest {
                 driver.core.decide(new JobCommand.Tick(), driver.now).effects();
         assertTrue(effects.contains(new JobEffect.Wake(Set.of(), Set.of("v"))), effects::toString);
     }
+
+    @Test
+    void aLoweredLimitHoldsForAJobWithEarlyReduces() {
+        int early = 200;
+        Demand job = new Demand(3, early, early, 0, 1_000, 0, 1, 1);
+        assertEquals(0, job.room(job, 0));
+        assertEquals(1, job.room(job, 4));
+    }
 }
