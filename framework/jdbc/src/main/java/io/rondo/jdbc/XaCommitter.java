@@ -54,6 +54,7 @@ final class XaCommitter implements Committer {
         }
         takeOver();
         session.connection().setAutoCommit(false);
+        session.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED"); // to see what other committers have left
         marker.lock(call);
         for (StagingTable table : tables) {
             table.create(session);
