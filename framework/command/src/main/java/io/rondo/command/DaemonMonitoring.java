@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
+import org.slf4j.LoggerFactory;
 
 /** The metrics and health of a daemon's process, from before its start until after its end. */
 final class DaemonMonitoring implements Monitored {
@@ -61,11 +62,12 @@ final class DaemonMonitoring implements Monitored {
         parts.add(daemon, more);
     }
 
-    /** Prints the addresses on standard error, since scripts take the first line of standard output. */
+    /** Logs the addresses. They are not printed, since scripts take the first line of standard output. */
     void ready(Closer closer) {
         notServing = Optional.empty();
         closer.add(() -> notServing = Optional.of("The daemon is stopping."));
-        url.ifPresent(at -> System.err.println("Metrics at " + at + "/metrics, health at " + at + "/health"));
+        url.ifPresent(at -> LoggerFactory.getLogger(DaemonMonitoring.class)
+                .info("Metrics at {}/metrics, health at {}/health", at, at));
     }
 
     /** Empty if the port is off. */
