@@ -113,7 +113,7 @@ final class FileSignatures {
 
     /**
      * Hadoop's Snappy and LZ4 files have no mark. They begin with the length of a block and the compressed length of
-     * its first part. Snappy then gives the part's own length, and LZ4 a number of literal bytes that is never 0.
+     * its first part. Snappy then gives the part's own length, and LZ4 its sequences.
      */
     private static Optional<String> hadoopBlocks(byte[] head, int length) {
         int block = ByteBuffer.wrap(head).getInt(0);
@@ -135,7 +135,41 @@ final class FileSignatures {
         if (declared == block || declared == SNAPPY_PART) {
             return Optional.of("snappy");
         }
-        return (head[8] & 0xf0) == 0 ? Optional.empty() : Optional.of("lz4");
+        ByteBuffer sequences = ByteBuffer.wrap(head, 8, Math.min(part, BYTES - 8));
+        return isLz4(sequences, block, 8 + part <= BYTES) ? Optional.of("lz4") : Optional.empty();
+    }
+
+    /**
+     * Follows the sequences of LZ4's block format, because binary keys may also begin with two plausible lengths. Each
+     * sequence has literal bytes and then a match, which must point into the bytes before it.
+     *
+     * @param whole whether the buffer holds the whole part, which must then give {@code block} bytes
+     */
+    private static boolean isLz4(ByteBuffer in, int block, boolean whole) {
+        int produced = 0;
+        while (in.hasRemaining()) {
+            int token = in.get() & 0xff;
+            int literals = lz4Length(token >> 4, in);
+            produced += literals;
+            if (in.remaining() < literals + 2) {
+                return !whole || in.remaining() == literals && produced == block;
+            }
+            in.position(in.position() + literals);
+            int distance = Short.toUnsignedInt(Short.reverseBytes(in.getShort()));
+            if (distance == 0 || distance > produced) {
+                return false;
+            }
+            produced += 4 + lz4Length(token & 15, in);
+        }
+        return !whole;
+    }
+
+    private static int lz4Length(int inToken, ByteBuffer in) {
+        int length = inToken;
+        for (int last = inToken == 15 ? 255 : 0; last == 255 && in.hasRemaining(); length += last) {
+            last = in.get() & 0xff;
+        }
+        return length;
     }
 
     /** Brotli has no mark at its start, and a domain of Brazil also ends in .br, so the content decides. */

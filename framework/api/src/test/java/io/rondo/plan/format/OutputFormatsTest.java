@@ -37,6 +37,9 @@ import org.junit.jupiter.api.Test;
 
 /** Written records can be read again, and failures of the disk are distinguished from failures of user code. */
 class OutputFormatsTest {
+    /** Random bytes at the start of a file may be a byte order mark, or the signature of a compression. */
+    private static final String FIRST_LINE = "the first line";
+
     private static final class Memory implements OutputFile {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -160,6 +163,8 @@ class OutputFormatsTest {
         Memory file = new Memory();
         List<Map.Entry<String, String>> expected = new ArrayList<>();
         try (RecordWriter<String, String> out = new TextTable<String, String>().open(file)) {
+            out.write(FIRST_LINE, "");
+            expected.add(Map.entry(FIRST_LINE, ""));
             for (byte[] key : keys) {
                 String name = Utf8.decode(key, 0, key.length);
                 String text = Utf8.decode(value, 0, value.length);
@@ -182,6 +187,7 @@ class OutputFormatsTest {
     void viewsAreReadAndWrittenLikeStrings(@ForAll @Size(max = 20) List<@net.jqwik.api.From("lines") byte[]> lines)
             throws Exception {
         Memory input = new Memory();
+        input.bytes.writeBytes((FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8));
         for (byte[] line : lines) {
             input.write(line, 0, line.length);
             input.write(new byte[] {'\n'}, 0, 1);
