@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 public final class Utf8 {
     private static final int ESCAPE = 0xDC00;
 
-    /** Between these lengths the JDK's vectorised encoder is faster than a loop, although it makes a copy. */
+    /** Between these lengths the JDK's vectorised copy and encoder are faster than a loop. */
     private static final int MIN_BULK = 16;
 
     private static final int MAX_BULK = 1 << 20;
@@ -89,9 +89,32 @@ public final class Utf8 {
     public static void encode(String text, ByteOutput out) {
         if (text.length() < MIN_BULK || text.length() > MAX_BULK) {
             encodeByCharacter(text, out);
-        } else {
+        } else if (!isLatin1(text) || !copyAscii(text, out)) {
             encodeInBulk(text, out);
         }
+    }
+
+    /** The optimising compiler drops this loop for a compact string, which has one byte for each character. */
+    private static boolean isLatin1(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xFF) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Writes a text in Latin-1 if it is ASCII, without an array in between. Returns whether it is. */
+    @SuppressWarnings("deprecation") // this method is exact for Latin-1
+    private static boolean copyAscii(String text, ByteOutput out) {
+        int length = text.length();
+        out.ensure(length);
+        text.getBytes(0, length, out.bytes, out.position);
+        if (!ByteScan.isAscii(out.bytes, out.position, out.position + length)) {
+            return false;
+        }
+        out.position += length;
+        return true;
     }
 
     private static void encodeInBulk(String text, ByteOutput out) {
