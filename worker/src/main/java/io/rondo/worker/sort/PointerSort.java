@@ -41,7 +41,7 @@ final class PointerSort {
     void sort(int[] all, int from, int to) {
         pointers = all;
         if (prefixes == null || prefixes.length < to) {
-            prefixes = new long[to];
+            prefixes = new long[all.length]; // once for all partitions, which are ranges of one array
         }
         sort(from, to, 0);
         while (pending > 0) {
