@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs a small job in this process and another on a cluster over TCP, so that a JVM that archives its loaded classes
+ * Runs small jobs in this process and another on a cluster over TCP, so that a JVM that archives its loaded classes
  * archives those that commands, daemons and tasks need first. Called by {@code bin/launch.sh} after a build, not by
  * people.
  */
@@ -36,6 +36,8 @@ final class TrainingRun {
         Path input = Files.writeString(directory.resolve("in"), "some words\n");
         boolean succeeded =
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
+        succeeded &= submit(
+                "-D", "rondo.cluster=", "examples", "join", input.toString(), input.toString(), directory + "/joined");
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();
             succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");

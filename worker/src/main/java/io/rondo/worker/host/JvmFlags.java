@@ -16,6 +16,8 @@ import java.util.List;
  *   <li>The optimising compiler starts ten times later than by default, since on two cores it competes with the first
  *       second of a job. A word count of 1 MB took 1.00 s instead of 1.07, one of 200 MB 3.9 s instead of 4.1, and one
  *       of 1.2 GB the same time.
+ *   <li>The optimising compiler does not inline a method that already has more than 1,000 bytes of machine code. The
+ *       steps of a task call each other in a row, and each would otherwise be compiled again into all before it.
  *   <li>The heap asks for huge pages where Linux gives them on request. They save page faults, and misses of the TLB
  *       in large hash tables: a broadcast join of 1 GB took 8.1 s instead of 9.8.
  * </ul>
@@ -39,6 +41,7 @@ final class JvmFlags {
                 "-XX:Tier4MinInvocationThreshold=6000",
                 "-XX:Tier4CompileThreshold=150000",
                 "-XX:Tier4BackEdgeThreshold=400000",
+                "-XX:InlineSmallCode=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));
         if (hugePagesOnRequest()) {
             flags.add("-XX:+UseTransparentHugePages");
