@@ -222,7 +222,8 @@ class TaskLogsTest {
 
     @Test
     void logsLeaveWithTheHistoryButNotWhileTheirJobRuns(@TempDir Path gates) {
-        try (MiniCluster forgetful = start(Map.of("rondo.history", "1s", "rondo.slots", "2"))) {
+        // With room for only two finished jobs, a job goes into the history at once, and not after a minute.
+        try (MiniCluster forgetful = start(Map.of("rondo.history", "1s", "rondo.keep-jobs", "2", "rondo.slots", "2"))) {
             String job =
                     forgetful.submit(TestJob.of(PrintingJob.class, "count", 1, "rondo:/out", gates.resolve("never")));
             AttemptId running = new AttemptId(job, StageKind.MAP.stage(), 0, 0);
