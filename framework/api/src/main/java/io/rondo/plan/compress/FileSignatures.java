@@ -22,6 +22,9 @@ final class FileSignatures {
     /** The most that Hadoop's Snappy codec compresses at once with its default buffer of 256 KiB. */
     private static final int SNAPPY_PART = 218_422;
 
+    /** A block has several parts only if it exceeds the codec's buffer, which is taken to hold at least so many bytes. */
+    private static final int MIN_PART = 512;
+
     private static final List<Signature> KNOWN = List.of(
             compression("gzip", 0, "1f8b08"),
             compression("bzip2", 4, "314159265359"),
@@ -143,7 +146,7 @@ final class FileSignatures {
      * Follows the sequences of LZ4's block format, because binary keys may also begin with two plausible lengths. Each
      * sequence has literal bytes and then a match, which must point into the bytes before it.
      *
-     * @param whole whether the buffer holds the whole part, which must then give {@code block} bytes
+     * @param whole whether the buffer holds the whole part, whose decompressed length is then known
      */
     private static boolean isLz4(ByteBuffer in, int block, boolean whole) {
         int produced = 0;
@@ -152,7 +155,8 @@ final class FileSignatures {
             int literals = lz4Length(token >> 4, in);
             produced += literals;
             if (in.remaining() < literals + 2) {
-                return !whole || in.remaining() == literals && produced == block;
+                return !whole
+                        || in.remaining() == literals && produced <= block && produced >= Math.min(block, MIN_PART);
             }
             in.position(in.position() + literals);
             int distance = Short.toUnsignedInt(Short.reverseBytes(in.getShort()));

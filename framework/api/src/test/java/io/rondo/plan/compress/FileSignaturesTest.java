@@ -21,6 +21,12 @@ class FileSignaturesTest {
         assertEquals(Optional.of("lz4"), of("0000001a" + "0000000b" + "1f61010001" + "50", "aaaa\n"));
     }
 
+    @Test
+    void anLz4BlockMayHaveSeveralParts() throws Exception {
+        assertEquals(
+                Optional.of("lz4"), of("00010000" + "0000000f" + "1f610100ffffffff00" + "50", "aaaaa and more parts"));
+    }
+
     private static Optional<String> of(String hex, String text) throws UnreadableInput {
         byte[] file = HexFormat.of().parseHex(hex + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
         return FileSignatures.compression("part-00000", file, file.length);
