@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ class OnSparkTest {
     void programsGiveTheSameResultsAsElsewhere() throws Exception {
         String seed = String.valueOf(Long.getLong("rondo.seed", System.nanoTime()));
         try (SparkProcess spark = new SparkProcess(
+                Launcher.SPARK_SUBMIT,
                 directory,
                 "local[2]",
                 List.of(),
@@ -37,7 +39,7 @@ class OnSparkTest {
     @Test
     void eachTaskCountsAndWritesOnceThoughAnAttemptFailsAndAnExecutorDies() throws Exception {
         try (SparkProcess spark = troubled("local-cluster[1,1,1024]", "throw,die,none")) {
-            spark.ends(0);
+            spark.ends(0, "several are not one decision");
         }
         assertEquals(4, Files.size(directory.resolve("runs")), "both maps ran again");
         assertEquals(List.of("counts", "numbers", "sum"), names("out"));
@@ -71,9 +73,25 @@ class OnSparkTest {
                 names("tmp").stream().filter(name -> !name.startsWith("liblz4")).toList());
     }
 
+    @Test
+    void optionsThatSparkCannotFollowAreRefusedBeforeATaskRuns() throws Exception {
+        assertRefused("--master takes local[N]", "localhost:7077");
+        assertRefused("neither --cluster nor --detach", "local", "--detach");
+        assertRefused("forbids speculative attempts", "local", "-Dspark.speculation=true", "-Drondo.speculation=false");
+        assertFalse(Files.exists(directory.resolve("runs")));
+    }
+
+    private void assertRefused(String message, String master, String... options) throws Exception {
+        try (SparkProcess spark = new SparkProcess(
+                Launcher.BIN_SUBMIT, directory, master, List.of(options), Troubled.class, directory.toString())) {
+            spark.ends(2, message);
+        }
+    }
+
     private SparkProcess troubled(String master, String trouble) throws Exception {
         Path label = Files.writeString(directory.resolve("a #label"), "total");
         return new SparkProcess(
+                Launcher.BIN_SUBMIT,
                 directory,
                 master,
                 List.of("-Dtrouble=" + trouble, "--files", label.toString()),

@@ -14,43 +14,98 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 
-/** A run of the jar by Spark's own submitter, with a program of these tests, in a directory. */
+/** A run of the jar on Spark, with a program of these tests, in a directory. */
 final class SparkProcess implements AutoCloseable {
     private static final Path HOME = Path.of("runtime/target").toAbsolutePath();
+    private static final Path JAR = Path.of("target/rondo-spark.jar").toAbsolutePath();
 
     private final Path directory;
     private final Process process;
 
+    /** The two ways by which people start a program on Spark. */
+    enum Launcher {
+        SPARK_SUBMIT,
+        BIN_SUBMIT
+    }
+
     /** @param options those of bin/submit */
-    SparkProcess(Path directory, String master, List<String> options, Class<?> program, String... arguments)
+    SparkProcess(
+            Launcher launcher,
+            Path directory,
+            String master,
+            List<String> options,
+            Class<?> program,
+            String... arguments)
             throws IOException, URISyntaxException {
         this.directory = directory;
         Path jar = directory.resolve("programs.jar");
         ToolProvider.findFirst("jar")
                 .orElseThrow()
                 .run(System.out, System.err, "cf", jar.toString(), "-C", location(program), ".");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("@" + HOME.resolveSibling("java-options"), "-Xmx512m", "-XX:TieredStopAtLevel=1"));
-        command.add("-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
-        command.add("-Dlog4j2.configurationFile="
-                + Path.of("../bin/spark-logging.properties").toAbsolutePath());
-        command.add("-Dspark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1");
-        command.add("-Dspark.shuffle.io.maxRetries=0");
-        command.add("-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri());
-        command.addAll(List.of("-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master));
-        command.add(Path.of("target/rondo-spark.jar").toAbsolutePath().toString());
+        List<String> flags = List.of(
+                "-Xmx512m",
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
+                "-Dspark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1",
+                "-Dspark.shuffle.io.maxRetries=0",
+                "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri());
+        ProcessBuilder builder =
+                launcher == Launcher.SPARK_SUBMIT ? sparkSubmit(master, flags) : binSubmit(master, flags);
+        List<String> command = builder.command();
         command.addAll(options);
         command.addAll(List.of("--json", "--libjars", location(RandomGraph.class), jar.toString(), program.getName()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
+        this.process = builder.directory(directory.toFile())
                 .redirectOutput(directory.resolve("json").toFile())
-                .redirectError(directory.resolve("log").toFile());
+                .redirectError(directory.resolve("log").toFile())
+                .start();
+    }
+
+    private static ProcessBuilder sparkSubmit(String master, List<String> flags) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("@" + HOME.resolveSibling("java-options"));
+        command.addAll(flags);
+        command.add("-Dlog4j2.configurationFile="
+                + Path.of("../bin/spark-logging.properties").toAbsolutePath());
+        command.addAll(List.of(
+                "-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment()
                 .putAll(Map.of(
                         "SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1"));
-        this.process = builder.start();
+        return builder;
+    }
+
+    private ProcessBuilder binSubmit(String master, List<String> flags) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", builtClone() + "/bin/submit", "--engine", "spark", "--master", master);
+        builder.environment().remove("SPARK_HOME");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("RONDO_JAVA_OPTS", String.join(" ", flags));
+        return builder;
+    }
+
+    /** The scripts with this build's jars where their first run leaves them, since Maven must not run within Maven. */
+    private Path builtClone() throws IOException {
+        Path clone = Files.createTempDirectory(directory, "clone");
+        for (String file : List.of(
+                "bin/submit",
+                "bin/launch.sh",
+                "bin/spark.sh",
+                "bin/spark-logging.properties",
+                "spark/runtime/pom.xml",
+                "spark/runtime/java-options")) {
+            Files.createDirectories(clone.resolve(file).getParent());
+            Files.copy(Path.of("..", file), clone.resolve(file));
+        }
+        Path fetched = Files.createDirectories(clone.resolve(".rondo/spark-home"));
+        Files.copy(HOME.resolveSibling("pom.xml"), fetched.resolve("pom.xml"));
+        Files.createSymbolicLink(fetched.resolve("jars"), HOME.resolve("jars"));
+        Path built = Files.createDirectories(clone.resolve(".rondo/spark"));
+        Files.createSymbolicLink(built.resolve(JAR.getFileName()), JAR);
+        Files.createFile(built.resolve("stamp"));
+        return clone;
     }
 
     private static String location(Class<?> type) throws URISyntaxException {
