@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
@@ -425,6 +426,20 @@ class JdbcTest {
         publish(5, prepared);
         clean(6, prepared);
         assertEquals(List.of("2"), sql("SELECT id FROM sales"));
+    }
+
+    @Test
+    void publishingTrustsTheMarkerIfTheDriverReportsAnError() throws Exception {
+        sales = Jdbc.database(url + "&socketFactory=" + WatchedSockets.class.getName())
+                .table("sales", Sale.class);
+        reserve(1);
+        String prepared = prepare(2, write(1));
+        FutureTask<Void> fasterCommit = new FutureTask<>(() -> byHand("COMMIT"), null);
+        WatchedSockets.beforeCommit = fasterCommit;
+        publish(3, prepared);
+        fasterCommit.get(0, TimeUnit.SECONDS);
+        clean(4, prepared);
+        assertEquals(List.of("1"), sql("SELECT id FROM sales"));
     }
 
     @Test
