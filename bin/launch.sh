@@ -214,11 +214,11 @@ memory_limits() { # as above
 }
 
 engine_flags() { # heap in MiB; why these, see JvmFlags.java
-  # The first heap has room for the table of a broadcast join, which otherwise causes a full collection.
+  # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark
     -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:InlineSmallCode=1000
-    "-Xms$(($1 < 512 ? $1 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
+    "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
   local huge_pages=
   read -r huge_pages 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || true
   case "$huge_pages" in *'[madvise]'*) flags+=(-XX:+UseTransparentHugePages) ;; esac

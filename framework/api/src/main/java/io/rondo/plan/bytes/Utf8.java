@@ -104,8 +104,8 @@ public final class Utf8 {
         return true;
     }
 
-    /** Writes a text in Latin-1 if it is ASCII, without an array in between. Returns whether it is. */
-    @SuppressWarnings("deprecation") // this method is exact for Latin-1
+    /** Copies a text that has passed {@link #isLatin1}. Returns false, and keeps the position, if it is not ASCII. */
+    @SuppressWarnings("deprecation") // this getBytes is exact for Latin-1, and needs no array in between
     private static boolean copyAscii(String text, ByteOutput out) {
         int length = text.length();
         out.ensure(length);
