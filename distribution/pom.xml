@@ -209,7 +209,20 @@
         <rondo.spark-jar>rondo-spark.jar</rondo.spark-jar>
       </properties>
       <dependencies>
-        <!-- For the order of the build. -->
+        <!-- For the order of the build. Spark is fetched first, since the tests of rondo-spark start it. -->
+        <dependency>
+          <groupId>io.rondo</groupId>
+          <artifactId>rondo-spark-runtime</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>io.rondo</groupId>
           <artifactId>rondo-spark</artifactId>
