@@ -50,6 +50,9 @@ final class JobJson {
                             .with("tasks", wait.tasks())
                             .with("text", wait.text()));
         }
+        if (status.note() != null && !status.note().isEmpty()) {
+            fields.with("note", status.note());
+        }
         fields.with("submitted", status.submitted());
         fields.with("finished", status.finished());
         fields.with("maps", progress(status.maps()));
