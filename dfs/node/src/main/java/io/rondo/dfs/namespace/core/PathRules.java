@@ -161,7 +161,8 @@ final class PathRules {
         StorePath path = StorePath.of(delete.path());
         Optional<Inode> inode = state.tree.inode(path);
         if (inode.isEmpty()) {
-            return CommandResult.reply(new NamespaceReply.Done(false));
+            // The request is remembered, or a late copy of it would remove what is created here next.
+            return decided(RetryCache.unchanged(delete.request()), new NamespaceReply.Done(false));
         }
         if (inode.get().number() == NamespaceTree.ROOT) {
             throw RondoException.user(ErrorCode.BAD_PATH, "The root cannot be removed.");

@@ -15,6 +15,9 @@ final class RetryCache {
     /** As many as are sent in some seconds at the highest rate. */
     private static final int MAX = 20_000;
 
+    /** Follows the id of a request that changed nothing. A new kind of record would need a new feature level. */
+    private static final String UNCHANGED = "\0unchanged";
+
     private final RecentMap<CachedReply> replies;
 
     /**
@@ -48,8 +51,16 @@ final class RetryCache {
         put(request, new CachedReply.Done());
     }
 
+    /** The record that remembers a request which found nothing to change. */
+    static NamespaceRecord unchanged(String request) {
+        return new NamespaceRecord.RequestDone(request + UNCHANGED);
+    }
+
     /** The earlier reply to a request that only reports success. */
     Optional<NamespaceReply> replyToChange(String request) {
+        if (replies.has(request + UNCHANGED)) {
+            return Optional.of(new NamespaceReply.Done(false));
+        }
         return replies.has(request) ? Optional.of(new NamespaceReply.Done(true)) : Optional.empty();
     }
 

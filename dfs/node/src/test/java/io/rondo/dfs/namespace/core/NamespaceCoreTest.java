@@ -268,6 +268,15 @@ class NamespaceCoreTest {
         assertEquals(1, journal.size());
     }
 
+    @Test
+    void aLateCopyOfADeleteThatFoundNothingSparesTheNextFile() {
+        NamespaceRequest delete = new NamespaceRequest.Delete("delete", "/a", true);
+        assertEquals(new NamespaceReply.Done(false), ask(delete));
+        ask(create("create", "/a"));
+        assertEquals(new NamespaceReply.Done(false), ask(delete));
+        assertEquals("/a", status("/a").path());
+    }
+
     /** A request is repeated after a lost reply, while others made changes in between. It must not undo them. */
     @Test
     void aRepeatedIdempotentRequestIsNotAppliedAgain() {
