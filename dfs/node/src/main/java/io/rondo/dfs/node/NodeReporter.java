@@ -199,8 +199,7 @@ final class NodeReporter implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        deletions.shutdownNow();
-        sweeps.shutdownNow();
+        // The node unlocks its directories next, so no thread may still write into them.
+        DaemonThreads.stop(thread, deletions, sweeps);
     }
 }

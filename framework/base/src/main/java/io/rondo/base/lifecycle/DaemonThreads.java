@@ -1,10 +1,14 @@
 package io.rondo.base.lifecycle;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Creates named daemon threads, so that no thread of Rondo keeps a process alive. */
 public final class DaemonThreads implements ThreadFactory {
+    private static final long STOP_MILLIS = 5_000;
+
     private final String name;
     private final AtomicInteger count = new AtomicInteger();
 
@@ -17,5 +21,29 @@ public final class DaemonThreads implements ThreadFactory {
         Thread thread = new Thread(task, "rondo-" + name + "-" + count.incrementAndGet());
         thread.setDaemon(true);
         return thread;
+    }
+
+    /** Interrupts the executors' threads, and waits up to five seconds for each executor to end. */
+    public static void stop(ExecutorService... executors) {
+        for (ExecutorService executor : executors) {
+            executor.shutdownNow();
+        }
+        try {
+            for (ExecutorService executor : executors) {
+                executor.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Interrupts a thread, and waits up to five seconds for it to end. */
+    public static void stop(Thread thread) {
+        thread.interrupt();
+        try {
+            thread.join(STOP_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

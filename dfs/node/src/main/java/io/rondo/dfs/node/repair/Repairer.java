@@ -307,12 +307,14 @@ public final class Repairer implements Monitored, AutoCloseable {
 
     @Override
     public void close() {
+        Thread running;
         synchronized (wake) {
             closed = true;
             wake.notifyAll();
-            if (thread != null) {
-                thread.interrupt();
-            }
+            running = thread;
+        }
+        if (running != null) {
+            DaemonThreads.stop(running);
         }
     }
 }

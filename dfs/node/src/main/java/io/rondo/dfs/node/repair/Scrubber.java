@@ -181,6 +181,6 @@ public final class Scrubber implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        DaemonThreads.stop(thread);
     }
 }
