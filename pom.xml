@@ -61,10 +61,6 @@
     <rondo.test.seconds>600</rondo.test.seconds>
     <rondo.test.method.timeout>3 m</rondo.test.method.timeout>
 
-    <!-- The author's API must stay compatible with this release. After the first release: its version, and false. -->
-    <api.last-release>0.0.0</api.last-release>
-    <api.unreleased>true</api.unreleased>
-
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.12.2</assertj.version>
     <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
@@ -627,11 +623,6 @@
               </configuration>
             </execution>
           </executions>
-        </plugin>
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
