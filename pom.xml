@@ -25,10 +25,10 @@
     <module>framework/compression</module>
     <module>framework/formats</module>
     <module>framework/jdbc</module>
-    <module>framework/base</module>
-    <module>framework/authority</module>
-    <module>framework/command</module>
-    <module>framework/logging</module>
+    <module>framework/base/core</module>
+    <module>framework/base/authority</module>
+    <module>framework/base/command</module>
+    <module>framework/base/logging</module>
     <module>framework/testing</module>
     <module>coordination</module>
     <module>dfs/client</module>

@@ -79,32 +79,32 @@ class PlantedBugsTest {
                             "                if (!term.isOver()) {\n                    attempt(term, effect);\n                }",
                             "                attempt(term, effect);")
                     .caughtBy(HOST_TEST + "noEffectStartsAfterTheEndOfItsTerm"),
-            bug("Replies leave before their records are durable", "framework/base", LOOP)
+            bug("Replies leave before their records are durable", "framework/base/core", LOOP)
                     .where(
                             "        open.add(decision, external, encoded, pending.reply());",
                             "        open.add(decision, external, encoded, pending.reply());\n        mailbox.settle(pending.reply(), decision.reply());")
                     .caughtBy(LOOP_TEST + "repliesAndEffectsAreReleasedWhenTheirBatchIsDurable"),
-            bug("Effects leave before their records are durable", "framework/base", LOOP)
+            bug("Effects leave before their records are durable", "framework/base/core", LOOP)
                     .where(
                             "        open.add(decision, external, encoded, pending.reply());",
                             "        open.add(decision, external, encoded, pending.reply());\n        external.forEach(effects);")
                     .caughtBy(LOOP_TEST + "repliesAndEffectsAreReleasedWhenTheirBatchIsDurable"),
-            bug("A read does not wait for the records it saw", "framework/base", LOOP)
+            bug("A read does not wait for the records it saw", "framework/base/core", LOOP)
                     .where(
                             "        open.add(decision, external, encoded, pending.reply());",
                             "        if (encoded.length == 0 && !guarded) {\n            mailbox.settle(pending.reply(), decision.reply());\n        }\n        open.add(decision, external, encoded, pending.reply());")
                     .caughtBy(LOOP_TEST + "aReadWaitsUntilTheStateItSawIsDurable"),
-            bug("A refusal does not wait for the records it saw", "framework/base", LOOP)
+            bug("A refusal does not wait for the records it saw", "framework/base/core", LOOP)
                     .where(
                             "            return CommandResult.reply(e);\n",
                             "            mailbox.settle(pending.reply(), e);\n            return CommandResult.reply(e);\n")
                     .caughtBy(LOOP_TEST + "aRefusalWaitsUntilTheStateItSawIsDurable"),
-            bug("A decision whose guard is refused is not taken back", "framework/base", LOOP)
+            bug("A decision whose guard is refused is not taken back", "framework/base/core", LOOP)
                     .where(
                             "        if (!durable) {\n            core.rollback();",
                             "        if (!durable) {\n            core.commit();")
                     .caughtBy(LOOP_TEST + "aRefusedDecisionChangesNothing"),
-            bug("A term goes on after an append that failed", "framework/base", LOOP)
+            bug("A term goes on after an append that failed", "framework/base/core", LOOP)
                     .where(
                             "                        end(Mailbox.over());\n",
                             "                        settle(batch, true);\n")
@@ -194,7 +194,7 @@ class PlantedBugsTest {
                     .caughtBy("io.rondo.dfs.node.chunks.ChunkDamageTest#everyChangedBit"),
             bug(
                             "A reader does not verify the blocks that a node sends",
-                            "framework/base",
+                            "framework/base/core",
                             "io.rondo.base.transfer.BulkFrames")
                     .where("if (expected != (headCrc(kind, length) ^ crc)) {", "if (length < 0) {")
                     .caughtBy("io.rondo.base.transfer.TcpBulkNetworkTest#aDamagedBlockIsDetectedByTheReader"),

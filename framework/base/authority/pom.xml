@@ -8,12 +8,12 @@
     <groupId>io.rondo</groupId>
     <artifactId>rondo-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>rondo-logging</artifactId>
-  <name>rondo-logging</name>
-  <description>The SLF4J provider of Rondo's commands, daemons and tasks.</description>
+  <artifactId>rondo-authority</artifactId>
+  <name>rondo-authority</name>
+  <description>The certificate authority: issues, renews and revokes certificates.</description>
 
   <dependencies>
     <dependency>
@@ -21,8 +21,8 @@
       <artifactId>rondo-base</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
   </dependencies>
 </project>
