@@ -21,9 +21,9 @@
   <!-- In the order of the house: each directory imports only what stands above it. -->
   <modules>
     <module>framework/api</module>
-    <module>framework/kryo</module>
-    <module>framework/compression</module>
-    <module>framework/formats</module>
+    <module>framework/formats/kryo</module>
+    <module>framework/formats/compression</module>
+    <module>framework/formats/rows</module>
     <module>framework/jdbc</module>
     <module>framework/base/core</module>
     <module>framework/base/authority</module>

@@ -8,12 +8,12 @@
     <groupId>io.rondo</groupId>
     <artifactId>rondo-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>rondo-kryo</artifactId>
-  <name>rondo-kryo</name>
-  <description>Serialises the types of users with Kryo, which is used nowhere else.</description>
+  <artifactId>rondo-compression</artifactId>
+  <name>rondo-compression</name>
+  <description>All compressed files but gzip; the libraries for them are used nowhere else.</description>
 
   <dependencies>
     <dependency>
@@ -21,13 +21,16 @@
       <artifactId>rondo-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.esotericsoftware</groupId>
-      <artifactId>kryo</artifactId>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.rondo</groupId>
-      <artifactId>rondo-testing</artifactId>
-      <scope>test</scope>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
     </dependency>
   </dependencies>
 </project>
