@@ -37,10 +37,10 @@
     <module>dfs/client-jar</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
-    <module>web</module>
-    <module>client</module>
+    <module>clients/web</module>
+    <module>clients/java</module>
     <module>worker</module>
-    <module>minicluster</module>
+    <module>clients/minicluster</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
     <module>distribution</module>

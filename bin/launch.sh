@@ -40,7 +40,7 @@ find_java() {
 is_current() { # stamp, modules
   [ -f "$1" ] || return 1
   local newer
-  newer=$(cd "$root" && find pom.xml framework coordination dfs web jobmaster client worker minicluster examples/jobs ${2//,/ } \
+  newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster worker clients examples/jobs ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]
 }
@@ -260,7 +260,7 @@ run() { # main class, arguments
 # The engine and its examples; Hadoop only where an argument or the command asks for it.
 prepare() { # with-hadoop?
   find_java
-  build engine minicluster,examples/jobs
+  build engine clients/minicluster,examples/jobs
   archive_classes
   classpath="$jars/engine/*"
   if [ "${1:-}" = hadoop ]; then

@@ -32,7 +32,7 @@ class NewJobTest {
     }
 
     private void assertRefused(String arguments, String message) throws IOException, InterruptedException {
-        Path here = Path.of("..").toAbsolutePath().normalize();
+        Path here = Path.of("../..").toAbsolutePath().normalize();
         Ended refused = bash(directory, "'" + here + "/bin/new-job' " + arguments);
         assertEquals(2, refused.exit(), refused.output());
         assertTrue(refused.output().contains(message), refused.output());
@@ -97,7 +97,7 @@ class NewJobTest {
         linkLocalRepository();
         Path clone = Files.createDirectories(directory.resolve("a clone"));
         succeed(
-                Path.of(".."),
+                Path.of("../.."),
                 "tar --exclude=target --exclude=.rondo --exclude=./.git -cf - . | tar -xf - -C '" + clone + "'");
         String output = succeed(clone, "bin/new-job '../my first-job'");
         List<String> commands = output.lines()

@@ -21,7 +21,7 @@ class LaunchScriptTest {
     Path directory;
 
     private Process bash(String commands) throws IOException {
-        return new ProcessBuilder("bash", "-c", ". ../bin/launch.sh; " + commands, "bash", directory.toString())
+        return new ProcessBuilder("bash", "-c", ". ../../bin/launch.sh; " + commands, "bash", directory.toString())
                 .start();
     }
 
@@ -86,7 +86,7 @@ class LaunchScriptTest {
 
     @Test
     void aFailureIsADocumentWithJson() throws Exception {
-        ProcessBuilder submit = new ProcessBuilder("../bin/submit", "--json");
+        ProcessBuilder submit = new ProcessBuilder("../../bin/submit", "--json");
         submit.environment().put("JAVA_HOME", "/no\"\n\\where");
         Process process = submit.start();
         String document = process.inputReader().readLine();
