@@ -21,14 +21,13 @@
   <!-- In the order of the house: each directory imports only what stands above it. -->
   <modules>
     <module>framework/api</module>
-    <module>framework/formats/kryo</module>
-    <module>framework/formats/compression</module>
-    <module>framework/formats/rows</module>
-    <module>framework/jdbc</module>
     <module>framework/base/core</module>
     <module>framework/base/authority</module>
     <module>framework/base/command</module>
     <module>framework/base/logging</module>
+    <module>framework/formats/kryo</module>
+    <module>framework/formats/compression</module>
+    <module>framework/formats/rows</module>
     <module>framework/testing</module>
     <module>coordination</module>
     <module>dfs/client</module>
@@ -37,10 +36,11 @@
     <module>dfs/client-jar</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
-    <module>clients/web</module>
-    <module>clients/java</module>
     <module>worker</module>
+    <module>clients/java</module>
+    <module>clients/web</module>
     <module>clients/minicluster</module>
+    <module>integrations/jdbc</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
     <module>distribution</module>
@@ -89,7 +89,7 @@
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.7</snappy.version>
-    <spark.version>4.2.0</spark.version> <!-- also in spark/runtime -->
+    <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <zstd.version>1.5.7-9</zstd.version>
   </properties>
@@ -727,8 +727,8 @@
       <!-- The engine for Spark. It is built on request, since it fetches Spark. -->
       <id>spark</id>
       <modules>
-        <module>spark/runtime</module>
-        <module>spark</module>
+        <module>integrations/spark/runtime</module>
+        <module>integrations/spark</module>
       </modules>
     </profile>
     <profile>

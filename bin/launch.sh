@@ -40,7 +40,7 @@ find_java() {
 is_current() { # stamp, modules
   [ -f "$1" ] || return 1
   local newer
-  newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster worker clients examples/jobs ${2//,/ } \
+  newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster worker clients integrations/jdbc examples/jobs ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]
 }

@@ -23,7 +23,7 @@ read_spark_options() { # arguments; what follows the program is the program's
 }
 
 fetch_spark() { # directory
-  local pom=$root/spark/runtime/pom.xml log=$root/.rondo/spark-home.log
+  local pom=$root/integrations/spark/runtime/pom.xml log=$root/.rondo/spark-home.log
   cmp -s "$pom" "$1/pom.xml" && return 0
   lock "$root/.rondo"
   if ! cmp -s "$pom" "$1/pom.xml"; then
@@ -52,7 +52,7 @@ run_on_spark() { # arguments
     fail "--master $master needs the cluster's own Spark: set SPARK_HOME."
   fi
   find_java
-  build spark spark spark
+  build spark integrations/spark spark
   same_locale
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
@@ -65,6 +65,6 @@ run_on_spark() { # arguments
   fi
   export SPARK_HOME=$root/.rondo/spark-home SPARK_SCALA_VERSION=2.13
   fetch_spark "$SPARK_HOME"
-  exec "$java" "@$root/spark/runtime/java-options" "-Xmx${heap:-${RONDO_HEAP_MB:-$(heap_megabytes)}m}" "${flags[@]}" \
+  exec "$java" "@$root/integrations/spark/runtime/java-options" "-Xmx${heap:-${RONDO_HEAP_MB:-$(heap_megabytes)}m}" "${flags[@]}" \
     ${RONDO_JAVA_OPTS:-} -cp "$SPARK_HOME/jars/*" org.apache.spark.deploy.SparkSubmit "$@"
 }

@@ -32,12 +32,6 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-client</artifactId>
     </dependency>
-    <!-- The jobs of workflows refer to it. -->
-    <dependency>
-      <groupId>io.rondo</groupId>
-      <artifactId>rondo-client</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-kryo</artifactId>
@@ -49,10 +43,6 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-formats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rondo</groupId>
-      <artifactId>rondo-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>at.yawk.lz4</groupId>

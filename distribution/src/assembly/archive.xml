@@ -56,7 +56,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../spark/target</directory>
+      <directory>${project.basedir}/../integrations/spark/target</directory>
       <outputDirectory>lib/spark</outputDirectory>
       <includes>
         <include>${rondo.spark-jar}</include>

@@ -45,7 +45,6 @@ class ArchitectureTest {
                     "io.rondo.kryo..",
                     "io.rondo.compression..",
                     "io.rondo.formats..",
-                    "io.rondo.jdbc..",
                     "io.rondo.base..",
                     "io.rondo.authority..",
                     "io.rondo.command..",
@@ -54,10 +53,11 @@ class ArchitectureTest {
             new Layer("coordination", "io.rondo.coordination.."),
             new Layer("dfs", "io.rondo.dfs.."),
             new Layer("jobmaster", "io.rondo.jobmaster.."),
-            new Layer("web", "io.rondo.web.."),
-            new Layer("client", "io.rondo.client.."),
             new Layer("worker", "io.rondo.worker.."),
-            new Layer("minicluster", "io.rondo.minicluster.."),
+            new Layer("clients/java", "io.rondo.client.."),
+            new Layer("clients/web", "io.rondo.web.."),
+            new Layer("clients/minicluster", "io.rondo.minicluster.."),
+            new Layer("integrations", "io.rondo.jdbc.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
     /** The packages in which each third-party library may be used. */

@@ -8,6 +8,7 @@
     <groupId>io.rondo</groupId>
     <artifactId>rondo-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>rondo-spark</artifactId>

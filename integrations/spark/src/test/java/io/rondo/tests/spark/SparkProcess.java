@@ -67,7 +67,7 @@ final class SparkProcess implements AutoCloseable {
         command.add("@" + HOME.resolveSibling("java-options"));
         command.addAll(flags);
         command.add("-Dlog4j2.configurationFile="
-                + Path.of("../bin/spark-logging.properties").toAbsolutePath());
+                + Path.of("../../bin/spark-logging.properties").toAbsolutePath());
         command.addAll(List.of(
                 "-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -94,10 +94,10 @@ final class SparkProcess implements AutoCloseable {
                 "bin/launch.sh",
                 "bin/spark.sh",
                 "bin/spark-logging.properties",
-                "spark/runtime/pom.xml",
-                "spark/runtime/java-options")) {
+                "integrations/spark/runtime/pom.xml",
+                "integrations/spark/runtime/java-options")) {
             Files.createDirectories(clone.resolve(file).getParent());
-            Files.copy(Path.of("..", file), clone.resolve(file));
+            Files.copy(Path.of("../..", file), clone.resolve(file));
         }
         Path fetched = Files.createDirectories(clone.resolve(".rondo/spark-home"));
         Files.copy(HOME.resolveSibling("pom.xml"), fetched.resolve("pom.xml"));
