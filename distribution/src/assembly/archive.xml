@@ -11,7 +11,6 @@
       <outputDirectory/>
       <includes>
         <include>bin/*</include>
-        <include>deploy/install</include>
       </includes>
       <excludes>
         <exclude>bin/*.*</exclude>
@@ -26,13 +25,9 @@
       <outputDirectory/>
       <includes>
         <include>bin/*.*</include>
-        <include>deploy/**</include>
         <include>docs/**</include>
         <include>LICENSE</include>
       </includes>
-      <excludes>
-        <exclude>deploy/install</exclude>
-      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -40,8 +35,21 @@
       <directory>${project.basedir}</directory>
       <outputDirectory/>
       <includes>
-        <include>README.md</include>
+        <include>deploy/install</include>
       </includes>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>README.md</include>
+        <include>deploy/**</include>
+      </includes>
+      <excludes>
+        <exclude>deploy/install</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A real Prometheus with the files of {@code deploy/monitoring}. */
+/** A real Prometheus with the files of {@code distribution/deploy/monitoring}. */
 public final class Prometheus implements AutoCloseable {
-    public static final Path FILES = TestSources.root().resolve("deploy/monitoring");
+    public static final Path FILES = TestSources.root().resolve("distribution/deploy/monitoring");
 
     private final Process process;
     private final String address;
