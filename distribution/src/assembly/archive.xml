@@ -13,7 +13,7 @@
         <include>bin/*</include>
       </includes>
       <excludes>
-        <exclude>bin/*.*</exclude>
+        <exclude>bin/lib</exclude>
         <exclude>bin/new-job</exclude>
         <exclude>bin/benchmark</exclude>
       </excludes>
@@ -24,7 +24,7 @@
       <directory>${project.basedir}/..</directory>
       <outputDirectory/>
       <includes>
-        <include>bin/*.*</include>
+        <include>bin/lib/*</include>
         <include>docs/**</include>
         <include>LICENSE</include>
       </includes>

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The work of {@code bin/launch.sh} before it starts a JVM. */
+/** The work of {@code bin/lib/launch.sh} before it starts a JVM. */
 @Timeout(60)
 class LaunchScriptTest {
     private static final String UNLIMITED = "9223372036854771712";
@@ -21,7 +21,7 @@ class LaunchScriptTest {
     Path directory;
 
     private Process bash(String commands) throws IOException {
-        return new ProcessBuilder("bash", "-c", ". ../../bin/launch.sh; " + commands, "bash", directory.toString())
+        return new ProcessBuilder("bash", "-c", ". ../../bin/lib/launch.sh; " + commands, "bash", directory.toString())
                 .start();
     }
 

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The archive of startup classes that {@code bin/launch.sh} made, for JVMs that this one starts. */
+/** The archive of startup classes that {@code bin/lib/launch.sh} made, for JVMs that this one starts. */
 public final class ClassArchive {
     private ClassArchive() {}
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The flags of JVMs that run jobs; {@code bin/launch.sh} starts the first JVM with the same flags.
+ * The flags of JVMs that run jobs; {@code bin/lib/launch.sh} starts the first JVM with the same flags.
  *
  * <ul>
  *   <li>The young generation is bounded, since growing into untouched memory takes seconds.

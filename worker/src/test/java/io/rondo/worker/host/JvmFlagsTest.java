@@ -21,7 +21,7 @@ class JvmFlagsTest {
     }
 
     private static List<String> flagsOfScript(int megabytes) throws IOException, InterruptedException {
-        String script = ". ../bin/launch.sh; engine_flags " + megabytes + "; printf '%s\\n' \"${flags[@]}\"";
+        String script = ". ../bin/lib/launch.sh; engine_flags " + megabytes + "; printf '%s\\n' \"${flags[@]}\"";
         Process bash = new ProcessBuilder("bash", "-c", script)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

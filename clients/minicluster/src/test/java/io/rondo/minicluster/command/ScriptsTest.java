@@ -407,7 +407,7 @@ class ScriptsTest {
     @CsvSource({"exit, 2, program-exited", "signal, 130, INTERRUPTED"})
     void aProcessThatEndsEarlyPrintsOneDocument(String how, int code, String part) throws Exception {
         String script =
-                ". ../../bin/launch.sh; find_java; client_flags; reserve_standard_output; classpath=$0; run \"$@\"";
+                ". ../../bin/lib/launch.sh; find_java; client_flags; reserve_standard_output; classpath=$0; run \"$@\"";
         Process process = new ProcessBuilder(
                         "bash",
                         "-c",

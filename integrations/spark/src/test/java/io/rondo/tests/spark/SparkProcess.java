@@ -67,7 +67,7 @@ final class SparkProcess implements AutoCloseable {
         command.add("@" + HOME.resolveSibling("java-options"));
         command.addAll(flags);
         command.add("-Dlog4j2.configurationFile="
-                + Path.of("../../bin/spark-logging.properties").toAbsolutePath());
+                + Path.of("../../bin/lib/spark-logging.properties").toAbsolutePath());
         command.addAll(List.of(
                 "-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -91,9 +91,9 @@ final class SparkProcess implements AutoCloseable {
         Path clone = Files.createTempDirectory(directory, "clone");
         for (String file : List.of(
                 "bin/submit",
-                "bin/launch.sh",
-                "bin/spark.sh",
-                "bin/spark-logging.properties",
+                "bin/lib/launch.sh",
+                "bin/lib/spark.sh",
+                "bin/lib/spark-logging.properties",
                 "integrations/spark/runtime/pom.xml",
                 "integrations/spark/runtime/java-options")) {
             Files.createDirectories(clone.resolve(file).getParent());

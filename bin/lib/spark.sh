@@ -56,7 +56,7 @@ run_on_spark() { # arguments
   same_locale
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
-  flags=(-Dlog4j2.configurationFile="$root/bin/spark-logging.properties")
+  flags=(-Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
   if has_option --json "$@"; then reserve_standard_output; fi
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then

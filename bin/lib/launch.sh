@@ -1,9 +1,9 @@
-# Sourced by the commands in this directory: builds what is missing, finds Java, starts a main class.
+# Sourced by the commands in bin/: builds what is missing, finds Java, starts a main class.
 # Everything that is made lies in .rondo/ of the checkout; remove the directory to start afresh.
 # An installation, which is the unpacked archive, has its jars in lib/ and builds nothing.
 
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 installed='' jars=$root/.rondo archive=''
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
@@ -164,7 +164,7 @@ make_class_archive() { # directory
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
   RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" -Duser.home="$work" \
-    -Djava.util.logging.config.file="$root/bin/logging.properties" -cp "$trained" \
+    -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
     io.rondo.minicluster.command.TrainingRun "$work" \
     </dev/null >/dev/null 2>&1 && mv -f "$work/classes.jsa" "$1/" || rm -f "$1/classes.jsa"
   if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
@@ -253,7 +253,7 @@ run() { # main class, arguments
   same_locale
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
-  exec "$java" "${flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} -Xlog:disable -Xlog:all=error:stderr -Djava.util.logging.config.file="$root/bin/logging.properties" \
+  exec "$java" "${flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} -Xlog:disable -Xlog:all=error:stderr -Djava.util.logging.config.file="$root/bin/lib/logging.properties" \
     ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }
 
