@@ -1,8 +1,7 @@
 package io.rondo.api.local;
 
 import io.rondo.api.Program;
-import io.rondo.plan.Plans;
-import io.rondo.plan.local.LocalEngine;
+import io.rondo.plan.spi.LocalEngine;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -49,7 +48,8 @@ public final class LocalJobRunner {
      *     because an input is missing or an output exists
      */
     public static Result run(TestJob job) throws Exception {
-        return run(() -> Plans.program(job.program()), job);
+        LocalEngine engine = engine();
+        return run(engine, () -> engine.newProgram(job.program()), job);
     }
 
     /**
@@ -61,16 +61,20 @@ public final class LocalJobRunner {
      */
     public static Result run(Program program, int reducers, String... arguments) throws Exception {
         return run(
+                engine(),
                 () -> program,
                 TestJob.of(program.getClass(), (Object[]) arguments).reducers(reducers));
     }
 
-    private static Result run(Supplier<Program> program, TestJob job) throws Exception {
-        LocalEngine engine = ServiceLoader.load(LocalEngine.class, LocalJobRunner.class.getClassLoader())
+    private static LocalEngine engine() {
+        return ServiceLoader.load(LocalEngine.class, LocalJobRunner.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         "LocalJobRunner needs Rondo's engine: add the artifact io.rondo:rondo-minicluster to the test"
                                 + " class path."));
+    }
+
+    private static Result run(LocalEngine engine, Supplier<Program> program, TestJob job) throws Exception {
         LocalEngine.Outcome outcome =
                 engine.run(new LocalEngine.Job(program, job.arguments(), job.files(), job.settings(), job.overwrite()));
         return new Result(outcome.files(), outcome.counters());

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.local;
 
+import io.rondo.api.Program;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.LocalStorage;
@@ -7,7 +8,8 @@ import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.jobmaster.client.submit.JobPreparation.Request;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
-import io.rondo.plan.local.LocalEngine;
+import io.rondo.plan.Plans;
+import io.rondo.plan.spi.LocalEngine;
 import io.rondo.plan.storage.Storage;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -16,6 +18,11 @@ import java.util.Map;
 /** Plans a job as for a cluster, and runs its tasks one after the other. */
 public final class LocalJobEngine implements LocalEngine {
     private final LocalStorage files = new LocalStorage();
+
+    @Override
+    public Program newProgram(Class<? extends Program> type) {
+        return Plans.program(type);
+    }
 
     @Override
     public Outcome run(Job job) throws Exception {

@@ -1,4 +1,4 @@
-package io.rondo.plan.local;
+package io.rondo.plan.spi;
 
 import io.rondo.api.Program;
 import java.nio.file.Path;
@@ -30,6 +30,9 @@ public interface LocalEngine {
      * @param counters the program's counters, by {@code group.name}
      */
     record Outcome(Map<String, Map<String, byte[]>> files, Map<String, Long> counters) {}
+
+    /** Makes a program as a task does. Throws an {@link io.rondo.api.IllegalPlan} if its class does not allow that. */
+    Program newProgram(Class<? extends Program> type);
 
     /** @throws Exception unchanged from the program's mappers and reducers */
     Outcome run(Job job) throws Exception;
