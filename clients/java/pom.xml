@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-base</artifactId>
     </dependency>
     <dependency>
@@ -100,6 +104,7 @@
                     <include>io.rondo:rondo-base</include>
                     <include>io.rondo:rondo-compression</include>
                     <include>io.rondo:rondo-dfs-client</include>
+                    <include>io.rondo:rondo-engine</include>
                     <include>io.rondo:rondo-formats</include>
                     <include>io.rondo:rondo-jobmaster-client</include>
                     <include>io.rondo:rondo-kryo</include>

@@ -22,6 +22,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-formats</artifactId>
     </dependency>
   </dependencies>

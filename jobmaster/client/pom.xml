@@ -17,13 +17,12 @@
 
   <dependencies>
     <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-      <scope>runtime</scope>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
-      <artifactId>rondo-api</artifactId>
+      <artifactId>rondo-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>

@@ -21,6 +21,11 @@
       <artifactId>rondo-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.esotericsoftware</groupId>
       <artifactId>kryo</artifactId>
     </dependency>

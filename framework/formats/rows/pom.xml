@@ -21,6 +21,11 @@
       <artifactId>rondo-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>
