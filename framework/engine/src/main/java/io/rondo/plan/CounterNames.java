@@ -2,6 +2,12 @@ package io.rondo.plan;
 
 /** The names of counters outside of a program, where group and name are one string. */
 public final class CounterNames {
+    /** The counter of the scratch files that were written because memory was too small. */
+    public static final String SPILLS = "rondo.spills";
+
+    /** The counter of the bytes in these files. */
+    public static final String SPILLED_BYTES = "rondo.spilled-bytes";
+
     /** The group of the engine's counters. */
     private static final String ENGINE = "rondo";
 

@@ -1,6 +1,6 @@
 package io.rondo.worker.resources;
 
-import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.plan.CounterNames;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -93,8 +93,8 @@ public final class AttemptTimer {
     public void count(String stage, Map<String, Long> counters) {
         lap();
         if (spills > 0) {
-            counters.put(AttemptRun.SPILLS, spills);
-            counters.put(AttemptRun.SPILLED_BYTES, spilledBytes);
+            counters.put(CounterNames.SPILLS, spills);
+            counters.put(CounterNames.SPILLED_BYTES, spilledBytes);
         }
         for (Work work : Work.values()) {
             long millis = nanos[work.ordinal()] / 1_000_000;

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.plan.CounterNames;
 import java.util.Map;
 
 /**
@@ -24,10 +25,10 @@ public record AttemptRun(
     public static final String INPUT_FILES = "rondo.map-input-files";
 
     /** The counter of the scratch files that were written because memory was too small. */
-    public static final String SPILLS = "rondo.spills";
+    public static final String SPILLS = CounterNames.SPILLS;
 
     /** The counter of the bytes in these files. */
-    public static final String SPILLED_BYTES = "rondo.spilled-bytes";
+    public static final String SPILLED_BYTES = CounterNames.SPILLED_BYTES;
 
     /** What has become of an attempt. */
     public enum Outcome {
