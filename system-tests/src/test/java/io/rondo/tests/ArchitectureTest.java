@@ -42,6 +42,7 @@ class ArchitectureTest {
                     "framework",
                     "io.rondo.api..",
                     "io.rondo.plan..",
+                    "io.rondo.engine..",
                     "io.rondo.kryo..",
                     "io.rondo.compression..",
                     "io.rondo.formats..",
@@ -129,6 +130,7 @@ class ArchitectureTest {
             "io.rondo.dfs",
             "io.rondo.dfs.hadoop",
             "io.rondo.dfs.node",
+            "io.rondo.engine",
             "io.rondo.examples",
             "io.rondo.formats",
             "io.rondo.jdbc",
@@ -225,7 +227,7 @@ class ArchitectureTest {
     }
 
     private static DescribedPredicate<JavaClass> engine() {
-        return resideInAPackage("io.rondo.plan..");
+        return resideInAPackage("io.rondo.plan..").or(resideInAPackage("io.rondo.engine.."));
     }
 
     @TestFactory

@@ -3,8 +3,8 @@ package io.rondo.worker.attempt;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.plan.io.ConnectorFailure;
-import io.rondo.worker.resources.AttemptTimer;
 import java.io.UncheckedIOException;
 
 /**

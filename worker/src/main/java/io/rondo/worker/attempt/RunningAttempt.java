@@ -1,10 +1,10 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.worker.resources.AttemptTimer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;

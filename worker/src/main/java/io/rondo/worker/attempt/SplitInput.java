@@ -2,12 +2,12 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.task.Pipeline;
-import io.rondo.worker.resources.AttemptTimer;
 import java.util.Map;
 
 /** The input of a map task: the records of its split. */

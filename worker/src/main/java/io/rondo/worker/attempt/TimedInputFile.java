@@ -1,7 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.io.InputFile;
-import io.rondo.worker.resources.AttemptTimer;
+import io.rondo.engine.resources.AttemptTimer;
 import java.io.IOException;
 
 /** An input file that measures the time of its reads. */

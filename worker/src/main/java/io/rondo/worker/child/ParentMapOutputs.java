@@ -1,8 +1,8 @@
 package io.rondo.worker.child;
 
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.worker.child.ToChild.MapOutputFile;
-import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.rondo.worker.child;
 
 import io.rondo.base.security.Bundle;
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
-import io.rondo.worker.segment.MapOutput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.rondo.worker.host;
 
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.worker.segment.MapOutput;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.rondo.worker.shuffle;
 
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.worker.segment.MapOutput;
 import java.util.Optional;
 
 /** The finished map outputs of this worker, for attempts in the worker's process or in its children. */

@@ -1,8 +1,8 @@
 package io.rondo.worker.shuffle;
 
+import io.rondo.engine.segment.SegmentSource;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.worker.segment.SegmentSource;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rondo.worker.shuffle;
 
 import io.rondo.base.wire.Wire;
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.worker.segment.MapOutput;
 import java.util.List;
 
 /** Requests to a worker about its map outputs. */

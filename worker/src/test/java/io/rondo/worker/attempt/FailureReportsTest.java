@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.program.Helper;
-import io.rondo.worker.resources.AttemptTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ class FailureReportsTest {
         assertEquals(
                 ErrorKind.RETRYABLE,
                 report(new UserCode.Failed(thrownBy(
-                                "io.rondo.worker.merge.ReduceInput",
+                                "io.rondo.engine.merge.ReduceInput",
                                 new UncheckedIOException("broken", new IOException("x")))))
                         .kind());
         assertEquals(ErrorKind.RETRYABLE, report(new IOException("x")).kind());

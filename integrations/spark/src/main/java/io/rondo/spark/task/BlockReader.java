@@ -1,11 +1,11 @@
 package io.rondo.spark.task;
 
+import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.segment.FileSegmentStream;
+import io.rondo.engine.segment.SegmentSource;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.spark.shared.StageRunner;
-import io.rondo.worker.resources.WorkerMemory;
-import io.rondo.worker.segment.FileSegmentStream;
-import io.rondo.worker.segment.SegmentSource;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,0 +1,74 @@
+package io.rondo.engine.resources;
+
+import io.rondo.plan.stage.JobSizes;
+import java.nio.file.Path;
+
+/**
+ * The memory and the scratch directory of one attempt.
+ *
+ * @param memoryBytes the attempt's equal part of the worker's memory; sizes of tables and merges follow from it
+ * @param scratch the directory for data that does not fit into memory
+ * @param share the budget for tables and for segments in memory
+ * @param foldArena the bytes of keys that are folded in memory
+ * @param fanIn how many segments are merged at once
+ */
+public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
+    /** Open segments take up to a quarter of the memory. With the default heap that is enough for all maps of 10 GB. */
+    public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share) {
+        this(memoryBytes, scratch, share, MIN_ARENA, (int)
+                Math.max(MIN_OPEN_SEGMENTS, Math.min(MAX_OPEN_SEGMENTS, memoryBytes / 4 / OPEN_SEGMENT)));
+    }
+
+    /** For an attempt that is alone on its worker. */
+    public DataSettings(long memoryBytes, Path scratch) {
+        this(memoryBytes, scratch, new WorkerMemory(memoryBytes, 1).open());
+    }
+
+    private static final int MIN_ARENA = 256 << 10;
+
+    /**
+     * Smaller arenas are sorted within the cache and touch less fresh memory; the segments are merged once in any case.
+     * Sorting 10 million rows of 100 bytes took 11 s of processor time and 0.8 GB with 32 MiB, 9.7 s and 0.6 GB with 8,
+     * 8.6 s with 4.
+     */
+    private static final int MAX_SORT_ARENA = 4 << 20;
+
+    /** Memory of an open segment in a merge: a block and the read-ahead. */
+    private static final int OPEN_SEGMENT = 256 << 10;
+
+    /** With more open files, seeking between them costs more than a second pass. */
+    private static final int MAX_OPEN_SEGMENTS = 256;
+
+    private static final int MIN_OPEN_SEGMENTS = 16;
+
+    /**
+     * With the job's sizes for all that decides in which order values are folded, so that any worker writes the same
+     * bytes.
+     */
+    public DataSettings fixedBy(JobSizes sizes) {
+        return new DataSettings(memoryBytes, scratch, share, sizes.foldBuffer(), sizes.mergeWidth());
+    }
+
+    /** For one of the shuffles that a task sends. Two may have a whole arena each. */
+    public DataSettings sharedBy(int shuffles) {
+        return new DataSettings(
+                memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn);
+    }
+
+    public int sortArena() {
+        return (int) Math.max(MIN_ARENA, Math.min(MAX_SORT_ARENA, memoryBytes / 4));
+    }
+
+    /**
+     * Memory of a buffer: the arena, its index or table, and the arrays for sorting. With the smallest records they
+     * take up to five times the arena.
+     */
+    public static long bufferMemory(int arena) {
+        return 5L * arena;
+    }
+
+    /** Memory of a merge with as many open segments as allowed. */
+    public long mergeMemory() {
+        return (long) fanIn() * OPEN_SEGMENT;
+    }
+}

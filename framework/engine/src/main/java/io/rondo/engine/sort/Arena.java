@@ -1,0 +1,57 @@
+package io.rondo.engine.sort;
+
+import io.rondo.plan.bytes.ByteOutput;
+
+/**
+ * One array that holds encoded records, one after the other. It grows up to its capacity, so that small tasks take
+ * little memory. If it is full, {@link Full} ends the encoding of the current record. Only a record that is alone in
+ * the array may exceed the capacity, so that a record of any size can be held.
+ */
+final class Arena extends ByteOutput {
+    /** Unused bytes after the limit, so that 16 bytes can be read from the start of any record. */
+    static final int SLACK = 16;
+
+    private static final int FIRST = 16 << 10;
+
+    private final int capacity;
+
+    Arena(int capacity) {
+        super(new byte[Math.min(FIRST, capacity) + SLACK], 0, Math.min(FIRST, capacity));
+        this.capacity = capacity;
+    }
+
+    /** Thrown for control flow, so it has no stack trace and only one instance. */
+    static final class Full extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        static final Full INSTANCE = new Full();
+
+        private Full() {
+            super("the arena is full", null, false, false);
+        }
+    }
+
+    private boolean alone;
+
+    /** Begins a record. {@code first} says that the arena holds no other. */
+    void begin(boolean first) {
+        alone = first;
+    }
+
+    @Override
+    protected void overflow(int count) {
+        boolean fits = (long) position + count <= capacity;
+        if (!fits && !alone) {
+            throw Full.INSTANCE;
+        }
+        super.overflow(count + SLACK);
+        limit = fits ? Math.min(limit - SLACK, capacity) : limit - SLACK;
+    }
+
+    void clear() {
+        position = 0;
+        if (limit > capacity) {
+            bytes = new byte[capacity + SLACK];
+            limit = capacity;
+        }
+    }
+}
