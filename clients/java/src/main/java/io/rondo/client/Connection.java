@@ -6,7 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,12 +89,12 @@ final class Connection implements AutoCloseable {
             List<Path> code,
             Options options,
             Map<String, String> hints) {
-        JobPreparation.Request plain = JobPreparation.Request.of(
+        JobRequest plain = JobRequest.of(
                 program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.overwriting());
         Map<String, String> settings = new HashMap<>(plain.settings());
         settings.putAll(hints);
         int own = Math.min(1, code.size());
-        JobPreparation.Request request = new JobPreparation.Request(
+        JobRequest request = new JobRequest(
                 program,
                 code.subList(0, own),
                 arguments,

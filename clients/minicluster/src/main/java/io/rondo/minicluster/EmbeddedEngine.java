@@ -11,7 +11,7 @@ import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.Set;
@@ -64,7 +64,7 @@ public final class EmbeddedEngine extends ForwardingEngine {
     }
 
     @Override
-    public PreparedJob prepare(JobPreparation.Request request) {
+    public PreparedJob prepare(JobRequest request) {
         if (unfinished.size() >= MAX_UNWATCHED) {
             unfinished.removeIf(this::hasEnded);
         }

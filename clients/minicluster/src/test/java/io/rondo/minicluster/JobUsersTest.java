@@ -23,6 +23,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -67,7 +68,7 @@ class JobUsersTest {
             try (LoadedProgram program = LoadedProgram.load(List.of(), Copy.class.getName())) {
                 JobPreparation preparation =
                         new JobPreparation(store(), new Storages(store())::of, new PathResolution(false));
-                String job = jobs.submit(preparation.prepare(new JobPreparation.Request(
+                String job = jobs.submit(preparation.prepare(new JobRequest(
                         program,
                         List.of(),
                         List.of("rondo:" + from, "rondo:" + to),

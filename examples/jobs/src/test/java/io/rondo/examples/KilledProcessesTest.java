@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -93,7 +94,7 @@ class KilledProcessesTest {
         try (LoadedProgram program = LoadedProgram.load(List.of(), WordCount.class.getName())) {
             JobPreparation preparation =
                     new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false));
-            return jobs.submit(preparation.prepare(new JobPreparation.Request(
+            return jobs.submit(preparation.prepare(new JobRequest(
                     program,
                     List.of(),
                     List.of("rondo:/in", output.startsWith("/") ? "rondo:" + output : output),

@@ -10,13 +10,13 @@ import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.submit.JobPreparation.Request;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.PathResolution;
+import io.rondo.jobmaster.client.submit.PlannedOutput;
 import io.rondo.jobmaster.client.submit.ReducerCount;
 import io.rondo.plan.storage.Storage;
 import io.rondo.spark.task.SparkStorages;
@@ -75,7 +75,7 @@ public final class SparkEngine implements Engine {
     }
 
     @Override
-    public PreparedJob prepare(Request request) {
+    public PreparedJob prepare(JobRequest request) {
         PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()));
         JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true));
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
@@ -88,10 +88,10 @@ public final class SparkEngine implements Engine {
         return new PreparedJob(submission.outputs(), () -> start(planned, submission));
     }
 
-    private static Request withSlots(Request request, int slots) {
+    private static JobRequest withSlots(JobRequest request, int slots) {
         ReducerCount reducers = new ReducerCount(
                 request.reducers().given(), Math.max(slots, request.reducers().slots()));
-        return new Request(
+        return new JobRequest(
                 request.program(),
                 request.jars(),
                 request.arguments(),
@@ -104,7 +104,7 @@ public final class SparkEngine implements Engine {
                 request.user());
     }
 
-    private PlannedJob plan(Request request) {
+    private PlannedJob plan(JobRequest request) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
@@ -117,7 +117,7 @@ public final class SparkEngine implements Engine {
         }
     }
 
-    private void requireWritable(OutputTarget output) {
+    private void requireWritable(PlannedOutput output) {
         if (output.isSink()) {
             throw RondoException.user(
                     "engine-unfit",
@@ -125,7 +125,7 @@ public final class SparkEngine implements Engine {
                             + ", and Spark has no journal for the commit of a sink."
                             + " Write files, or run it without Spark.");
         }
-        driver.storages().output(output.uri());
+        driver.storages().output(output.place());
     }
 
     /** The usual advice for these refusals is to use the store. */

@@ -16,6 +16,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -99,7 +100,7 @@ class FailoverTest {
         try (LoadedProgram program = LoadedProgram.load(List.of(), Sleep.class.getName())) {
             return jobs.submit(
                     new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false))
-                            .prepare(new JobPreparation.Request(
+                            .prepare(new JobRequest(
                                     program,
                                     List.of(),
                                     List.of(Integer.toString(TASKS), Integer.toString(TASK_MILLIS), "rondo:" + output),

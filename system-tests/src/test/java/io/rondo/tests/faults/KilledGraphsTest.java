@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.testing.graph.RandomGraph;
@@ -76,7 +77,7 @@ class KilledGraphsTest {
     private static JobSubmission prepare(FaultCluster cluster, List<String> arguments, Map<String, String> settings) {
         try (LoadedProgram program = LoadedProgram.load(List.of(), RandomGraph.Job.class.getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
-                    .prepare(JobPreparation.Request.of(
+                    .prepare(JobRequest.of(
                             program, arguments, List.of(), settings, Settings.of(Map.of()), false));
         }
     }

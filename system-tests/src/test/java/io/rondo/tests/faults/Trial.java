@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -87,7 +88,7 @@ final class Trial implements AutoCloseable {
         outputs.forEach(output -> arguments.add(output.uri()));
         try (LoadedProgram program = LoadedProgram.load(List.of(), job.getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
-                    .prepare(new JobPreparation.Request(
+                    .prepare(new JobRequest(
                             program,
                             List.of(),
                             arguments,

@@ -27,6 +27,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.minicluster.Machines;
@@ -282,7 +283,7 @@ final class SecureCluster implements AutoCloseable {
             String person, Map<String, String> settings, Class<? extends Program> program, String... arguments) {
         try (LoadedProgram loaded = LoadedProgram.load(List.of(), program.getName())) {
             return new JobPreparation(store(person), new Storages(store(person))::of, new PathResolution(false))
-                    .prepare(JobPreparation.Request.of(
+                    .prepare(JobRequest.of(
                             loaded,
                             List.of(arguments),
                             List.of(),

@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 import java.time.Duration;
@@ -81,7 +82,7 @@ public final class ClusterEngine implements Engine {
     }
 
     @Override
-    public PreparedJob prepare(JobPreparation.Request request) {
+    public PreparedJob prepare(JobRequest request) {
         JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(request);
         return new PreparedJob(submission.outputs(), () -> submit(submission));
     }

@@ -3,7 +3,7 @@ package io.rondo.client.engine;
 import io.rondo.base.config.Settings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 import java.util.List;
@@ -31,7 +31,7 @@ public interface Engine extends AutoCloseable {
      * job has started; its jars stay until the job ends or the client is closed. Whoever defines the program must make
      * a loader of these jars the thread's context class loader.
      */
-    PreparedJob prepare(JobPreparation.Request request);
+    PreparedJob prepare(JobRequest request);
 
     /**
      * A job that does not run yet.

@@ -2,7 +2,7 @@ package io.rondo.client.engine;
 
 import io.rondo.base.config.Settings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 
@@ -35,7 +35,7 @@ public abstract class ForwardingEngine implements Engine {
     }
 
     @Override
-    public PreparedJob prepare(JobPreparation.Request request) {
+    public PreparedJob prepare(JobRequest request) {
         return engine.prepare(request);
     }
 

@@ -7,7 +7,7 @@ import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class ReportingEngine extends ForwardingEngine {
     }
 
     @Override
-    public PreparedJob prepare(JobPreparation.Request request) {
+    public PreparedJob prepare(JobRequest request) {
         PreparedJob prepared = super.prepare(request);
         List<OutputTarget> lasting = prepared.outputs().stream()
                 .filter(output -> !temporary.contains(parent(output.uri())))

@@ -27,6 +27,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -134,7 +135,7 @@ class LostZooKeeperTest {
         try (LoadedProgram program = LoadedProgram.load(List.of(), Copy.class.getName())) {
             JobPreparation preparation = new JobPreparation(store, new Storages(store)::of, new PathResolution(false));
             JobStatus end = jobs.await(
-                    jobs.submit(preparation.prepare(new JobPreparation.Request(
+                    jobs.submit(preparation.prepare(new JobRequest(
                             program,
                             List.of(),
                             List.of("rondo:" + input, "rondo:" + output),

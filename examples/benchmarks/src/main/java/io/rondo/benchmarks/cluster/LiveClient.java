@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -38,7 +39,7 @@ final class LiveClient implements AutoCloseable {
             JobPreparation preparation =
                     new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false));
             JobStatus end = jobs.await(
-                    jobs.submit(preparation.prepare(new JobPreparation.Request(
+                    jobs.submit(preparation.prepare(new JobRequest(
                             loaded,
                             List.of(),
                             arguments,

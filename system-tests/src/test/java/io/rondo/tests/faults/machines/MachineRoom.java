@@ -11,6 +11,7 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.jobmaster.client.submit.ReducerCount;
@@ -109,7 +110,7 @@ final class MachineRoom implements AutoCloseable {
     JobSubmission prepare(Class<?> program, int reducers, long splitBytes, List<String> arguments) {
         try (LoadedProgram loaded = LoadedProgram.load(List.of(), program.getName())) {
             return new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false))
-                    .prepare(new JobPreparation.Request(
+                    .prepare(new JobRequest(
                             loaded,
                             List.of(),
                             arguments,

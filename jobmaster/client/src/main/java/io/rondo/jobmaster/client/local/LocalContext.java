@@ -5,7 +5,6 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
-import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.submit.SideInputs;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.local.KeptCounters;
@@ -21,7 +20,8 @@ import java.util.function.Function;
 
 /** The context that user code gets in a local run. */
 final class LocalContext implements TaskContext {
-    private final AttemptId id;
+    private final String attempt;
+    private final int task;
     private final LocalEngine.Job job;
     private final Map<String, String> settings;
     private final TaskOutputs outputs;
@@ -33,14 +33,16 @@ final class LocalContext implements TaskContext {
     private long offset;
 
     LocalContext(
-            AttemptId id,
+            String attempt,
+            int task,
             LocalEngine.Job job,
             Map<String, String> settings,
             TaskOutputs outputs,
             KeptCounters counters,
             Function<String, Storage> storages) {
         this.storages = storages;
-        this.id = id;
+        this.attempt = attempt;
+        this.task = task;
         this.job = job;
         this.settings = settings;
         this.outputs = outputs;
@@ -54,17 +56,17 @@ final class LocalContext implements TaskContext {
 
     @Override
     public String job() {
-        return id.job();
+        return "local";
     }
 
     @Override
     public String attempt() {
-        return id.name();
+        return attempt;
     }
 
     @Override
     public int task() {
-        return id.task();
+        return task;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.LocalStorage;
 import io.rondo.jobmaster.client.submit.JobPlanner;
-import io.rondo.jobmaster.client.submit.JobPreparation.Request;
+import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;
 import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.Plans;
@@ -28,7 +28,7 @@ public final class LocalJobEngine implements LocalEngine {
     public Outcome run(Job job) throws Exception {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[0], Thread.currentThread().getContextClassLoader())) {
-            Request request = Request.of(
+            JobRequest request = JobRequest.of(
                     new LoadedProgram(job.program().get(), loader),
                     job.arguments(),
                     job.files(),

@@ -3,9 +3,6 @@ package io.rondo.jobmaster.client.local;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.Choice;
-import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
@@ -23,10 +20,12 @@ import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.plan.spi.LocalEngine;
+import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.stage.TaskNames;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.Pipeline;
 import io.rondo.plan.task.StrictEmitter;
@@ -107,8 +106,8 @@ final class LocalRun {
             this.stage = graph.stages().get(stageIndex);
             this.task = task;
             this.outputs = new TaskOutputs(graph, stage, task, results);
-            AttemptId id = new AttemptId("local", new StageNumbers(graph).of(stage), task, 0);
-            this.context = new LocalContext(id, job, planned.settings(), outputs, counters, storages);
+            String attempt = TaskNames.attempt(TaskNames.stage(graph, stage), task, 0);
+            this.context = new LocalContext(attempt, task, job, planned.settings(), outputs, counters, storages);
         }
 
         void run() throws Exception {
@@ -122,7 +121,7 @@ final class LocalRun {
                 }
                 pipeline.cleanup();
                 if (stage.kind() == Stage.Kind.PLAN) {
-                    byte[] choice = pipeline.choice(Choice.MAX_BYTES);
+                    byte[] choice = pipeline.choice(JobLimits.MAX_CHOICE_BYTES);
                     choices.put(stage.index(), choice);
                     graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
                 }

@@ -3,8 +3,8 @@ package io.rondo.jobmaster.client.protocol;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Unsigned;
+import io.rondo.plan.stage.TaskNames;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
@@ -36,7 +36,7 @@ public record AttemptId(String job, @Unsigned int stage, int task, int attempt) 
 
     /** The name within the job, for messages and files: {@code map-00003-0}. */
     public String name() {
-        return String.format(Locale.ROOT, "%s-%05d-%d", StageKind.nameOf(stage), task, attempt);
+        return TaskNames.attempt(StageKind.nameOf(stage), task, attempt);
     }
 
     /**

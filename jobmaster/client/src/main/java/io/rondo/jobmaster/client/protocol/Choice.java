@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.plan.stage.JobLimits;
 import java.util.Arrays;
 import java.util.List;
 
@@ -11,8 +12,7 @@ import java.util.List;
  * @param skipped those of them that are not needed, and have no tasks from now on
  */
 public record Choice(byte[] content, List<Integer> skipped) {
-    /** The content must fit into an entry of the journal. */
-    public static final int MAX_BYTES = 40_000;
+    public static final int MAX_BYTES = JobLimits.MAX_CHOICE_BYTES;
 
     @Override
     public boolean equals(Object other) {

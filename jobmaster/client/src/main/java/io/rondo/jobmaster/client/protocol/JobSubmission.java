@@ -5,6 +5,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.plan.io.Passwords;
+import io.rondo.plan.stage.JobLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,8 +72,7 @@ public record JobSubmission(
         this(submission, name, user, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, List.of());
     }
 
-    /** Limit for a job's maps and for its reduces, since the master keeps each task in memory. */
-    public static final int MAX_TASKS = 1_000_000;
+    public static final int MAX_TASKS = JobLimits.MAX_TASKS;
 
     /** Jobs with equal jars and equal values of this setting may share their classes, and so their static fields. */
     public static final String SHARED_CLASSES = "rondo.shared-classes";

@@ -1,6 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
-import java.util.Locale;
+import io.rondo.plan.stage.TaskNames;
 
 /**
  * What the tasks of a stage do. A stage's number encodes its kind and its place among the job's stages of that kind, so
@@ -39,7 +39,6 @@ public enum StageKind {
 
     /** The name of the stage with this number: {@code map}, {@code map2}, {@code reduce}, {@code reduce2}. */
     public static String nameOf(int stage) {
-        String kind = of(stage).name().toLowerCase(Locale.ROOT);
-        return stage < ALL.length ? kind : kind + (stage / ALL.length + 1);
+        return TaskNames.stage(of(stage), stage / ALL.length);
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.plan.stage.JobLimits;
 import java.util.List;
 
 /**
@@ -15,8 +16,7 @@ import java.util.List;
  */
 public record StageSpec(
         int number, String steps, int tasks, List<Integer> reads, List<Integer> awaits, boolean writes) {
-    /** A job's stages are journaled with its submission. */
-    public static final int MAX_STAGES = 500;
+    public static final int MAX_STAGES = JobLimits.MAX_STAGES;
 
     public StageKind kind() {
         return StageKind.of(number);

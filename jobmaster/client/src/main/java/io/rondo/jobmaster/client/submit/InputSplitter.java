@@ -7,7 +7,6 @@ import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Source;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
@@ -16,6 +15,7 @@ import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.SourceSplits;
+import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,10 +66,10 @@ public final class InputSplitter {
     }
 
     private static void requireTaskLimit(int splits) {
-        if (splits > JobSubmission.MAX_TASKS) {
+        if (splits > JobLimits.MAX_TASKS) {
             throw RondoException.user(
                     "too-many-tasks",
-                    "The input makes more than " + JobSubmission.MAX_TASKS
+                    "The input makes more than " + JobLimits.MAX_TASKS
                             + " map tasks. Raise rondo.split-size, or have the program make fewer.");
         }
     }

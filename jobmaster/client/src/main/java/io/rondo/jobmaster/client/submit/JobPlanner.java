@@ -6,15 +6,13 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
@@ -53,7 +51,7 @@ public final class JobPlanner {
      * @param settings those that tasks see
      */
     public record PlannedJob(
-            StageGraph graph, List<InputSplit> splits, List<OutputTarget> outputs, Map<String, String> settings) {
+            StageGraph graph, List<InputSplit> splits, List<PlannedOutput> outputs, Map<String, String> settings) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -69,10 +67,10 @@ public final class JobPlanner {
      *
      * @param writable throws if the user may not write an output
      */
-    public PlannedJob plan(JobPreparation.Request request, Consumer<OutputTarget> writable) {
+    public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
-        List<OutputTarget> outputs = outputs(plan, request.overwrite(), writable);
+        List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable);
         List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
         OutputLocations.requireOutsideInputs(
@@ -93,7 +91,7 @@ public final class JobPlanner {
         return job;
     }
 
-    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobPreparation.Request request) {
+    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
         if (foldBuffer == 0 && paths.local()) {
@@ -110,7 +108,7 @@ public final class JobPlanner {
         }
     }
 
-    private static long bytes(SettingKey key, JobPreparation.Request request) {
+    private static long bytes(SettingKey key, JobRequest request) {
         return Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue())))
                 .bytes(key);
     }
@@ -124,17 +122,17 @@ public final class JobPlanner {
 
     private static void checkSize(PlannedJob job) {
         int stages = job.graph().stages().size();
-        if (stages > StageSpec.MAX_STAGES) {
+        if (stages > JobLimits.MAX_STAGES) {
             throw RondoException.user(
                     "too-many-stages",
-                    "A job has at most " + StageSpec.MAX_STAGES + " stages, not " + stages
+                    "A job has at most " + JobLimits.MAX_STAGES + " stages, not " + stages
                             + ". Write a loop as a Workflow, with a job for each round.");
         }
         long reducers = job.reducers();
-        if (reducers > JobSubmission.MAX_TASKS) {
+        if (reducers > JobLimits.MAX_TASKS) {
             throw RondoException.user(
                     "too-many-tasks",
-                    "A job has at most " + JobSubmission.MAX_TASKS + " reducers, not " + reducers
+                    "A job has at most " + JobLimits.MAX_TASKS + " reducers, not " + reducers
                             + ": see .reducers(n) in the program, or rondo.reducers.");
         }
     }
@@ -196,7 +194,7 @@ public final class JobPlanner {
     }
 
     /** Everything that the program throws is reported as a USER error. */
-    private static JobPlan define(JobPreparation.Request request) {
+    private static JobPlan define(JobRequest request) {
         Program program = request.program().program();
         try {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
@@ -222,14 +220,14 @@ public final class JobPlanner {
                 ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
     }
 
-    private List<OutputTarget> outputs(JobPlan plan, boolean overwrite, Consumer<OutputTarget> writable) {
+    private List<PlannedOutput> outputs(JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable) {
         OutputLocations.requireSeparate(
                 plan.outputPaths().stream().map(paths::uri).toList());
-        List<OutputTarget> targets = new ArrayList<>();
+        List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
-            OutputTarget target = output.files()
+            PlannedOutput target = output.files()
                     .map(files -> directory(output.name(), files.path(), overwrite))
-                    .orElseGet(() -> OutputTarget.ofSink(
+                    .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
             targets.add(target);
@@ -237,7 +235,7 @@ public final class JobPlanner {
         return targets;
     }
 
-    private OutputTarget directory(String name, String path, boolean overwrite) {
+    private PlannedOutput directory(String name, String path, boolean overwrite) {
         String uri = paths.uri(path);
         Storage storage = storages.apply(uri);
         try {
@@ -251,6 +249,6 @@ public final class JobPlanner {
             throw new RondoException(
                     ErrorKind.USER, "output-unusable", "The output " + path + " cannot be used: " + e, e);
         }
-        return new OutputTarget(name, uri, overwrite);
+        return PlannedOutput.directory(name, uri, overwrite);
     }
 }

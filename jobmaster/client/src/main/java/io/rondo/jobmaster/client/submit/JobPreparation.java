@@ -1,7 +1,5 @@
 package io.rondo.jobmaster.client.submit;
 
-import io.rondo.base.config.SettingKey;
-import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -19,11 +17,8 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.submit.JobPlanner.PlannedJob;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -41,64 +36,8 @@ public final class JobPreparation {
         this.paths = paths;
     }
 
-    /**
-     * What the user submits. {@code jars} contain the program; {@code reducers} is used if the plan does not set their
-     * number.
-     */
-    public record Request(
-            LoadedProgram program,
-            List<Path> jars,
-            List<String> arguments,
-            List<Path> libraries,
-            List<Path> files,
-            Map<String, String> settings,
-            boolean overwrite,
-            long splitBytes,
-            ReducerCount reducers,
-            String user) {
-        /**
-         * A program of this class path, with what {@code bin/submit} would be given for it.
-         *
-         * @param given as {@code -D} gives them: settings of the engine, which begin with {@code rondo.}, and the
-         *     program's own
-         * @param others settings of the engine that {@code given} may override
-         */
-        public static Request of(
-                LoadedProgram program,
-                List<String> arguments,
-                List<Path> files,
-                Map<String, String> given,
-                Settings others,
-                boolean overwrite) {
-            Map<String, String> engine = new HashMap<>(others.given());
-            Map<String, String> own = new HashMap<>();
-            given.forEach((key, value) -> (key.startsWith("rondo.") ? engine : own).put(key, value));
-            Settings settings = Settings.of(engine);
-            own.putAll(settings.jobSettings());
-            return new Request(
-                    program,
-                    List.of(),
-                    arguments,
-                    List.of(),
-                    files,
-                    own,
-                    overwrite,
-                    settings.bytes(SettingKey.SPLIT_SIZE),
-                    ReducerCount.of(settings),
-                    System.getProperty("user.name"));
-        }
-
-        /** The same request with the default of a setting. */
-        public Request without(SettingKey setting) {
-            Map<String, String> others = new HashMap<>(settings);
-            others.remove(setting.key());
-            return new Request(
-                    program, jars, arguments, libraries, files, others, overwrite, splitBytes, reducers, user);
-        }
-    }
-
     /** Throws USER errors that say what to correct. In that case nothing is left in the store. */
-    public JobSubmission prepare(Request request) {
+    public JobSubmission prepare(JobRequest request) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader()); // user code may load classes with it, as in a task
@@ -109,8 +48,8 @@ public final class JobPreparation {
         }
     }
 
-    private JobSubmission prepared(Request request) {
-        PlannedJob job = new JobPlanner(storages, paths).plan(request, this::requireWritable);
+    private JobSubmission prepared(JobRequest request) {
+        PlannedJob job = new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)));
         JobSubmission submission = submission(request, job, new Artifacts(store, paths.local()));
         write(
                 submission.jobFile(),
@@ -120,7 +59,7 @@ public final class JobPreparation {
     }
 
     /** Describes a planned job, under a new id. Its job file is not written. */
-    public static JobSubmission submission(Request request, PlannedJob job, Artifacts artifacts) {
+    public static JobSubmission submission(JobRequest request, PlannedJob job, Artifacts artifacts) {
         List<Artifact> code = new ArrayList<>();
         request.jars().forEach(jar -> code.add(artifacts.bring("jar", jar)));
         request.libraries().forEach(jar -> code.add(artifacts.bring("lib", jar)));
@@ -136,9 +75,15 @@ public final class JobPreparation {
                 jobFile,
                 job.splits().size(),
                 Math.toIntExact(job.reducers()),
-                job.outputs(),
+                job.outputs().stream().map(JobPreparation::target).toList(),
                 job.settings(),
                 new StageNumbers(job.graph()).specs());
+    }
+
+    private static OutputTarget target(PlannedOutput output) {
+        return output.isSink()
+                ? OutputTarget.ofSink(output.name(), output.place())
+                : new OutputTarget(output.name(), output.place(), output.overwrite());
     }
 
     private void requireWritable(OutputTarget output) {

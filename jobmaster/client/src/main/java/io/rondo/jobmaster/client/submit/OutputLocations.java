@@ -3,7 +3,6 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.LocalStorage;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.InputSplit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -139,11 +138,11 @@ final class OutputLocations {
      *
      * @param inputs may have wildcards
      */
-    static void requireOutsideInputs(List<OutputTarget> outputs, List<String> inputs) {
+    static void requireOutsideInputs(List<PlannedOutput> outputs, List<String> inputs) {
         for (String input : inputs) {
             Location read = Location.of(input);
-            for (OutputTarget output : outputs) {
-                Location written = Location.of(output.uri());
+            for (PlannedOutput output : outputs) {
+                Location written = Location.of(output.place());
                 if (read.mayContain(written)
                         && written
                                 .names()
@@ -152,7 +151,7 @@ final class OutputLocations {
                                 .noneMatch(InputFiles::hidden)) {
                     throw RondoException.user(
                             "output-in-input",
-                            "The output " + output.uri() + " is inside the input " + input
+                            "The output " + output.place() + " is inside the input " + input
                                     + ", so the next run would read it. Choose another output.");
                 }
             }
@@ -160,14 +159,14 @@ final class OutputLocations {
     }
 
     /** Throws if an output would replace an input. */
-    static void requireNoInputReplaced(List<OutputTarget> outputs, List<InputSplit> splits) {
-        List<OutputTarget> replacing =
-                outputs.stream().filter(OutputTarget::overwrite).toList();
+    static void requireNoInputReplaced(List<PlannedOutput> outputs, List<InputSplit> splits) {
+        List<PlannedOutput> replacing =
+                outputs.stream().filter(PlannedOutput::overwrite).toList();
         if (replacing.isEmpty()) {
             return;
         }
         List<Location> places =
-                replacing.stream().map(output -> Location.of(output.uri())).toList();
+                replacing.stream().map(output -> Location.of(output.place())).toList();
         Map<String, Location> directories = new HashMap<>();
         for (InputSplit split : splits) {
             for (FileSlice slice : split.slices()) {
@@ -179,7 +178,7 @@ final class OutputLocations {
                     if (places.get(i).contains(file)) {
                         throw RondoException.user(
                                 "output-is-input",
-                                "The output " + replacing.get(i).uri() + " would replace the input " + slice.uri()
+                                "The output " + replacing.get(i).place() + " would replace the input " + slice.uri()
                                         + ". Choose another output.");
                     }
                 }

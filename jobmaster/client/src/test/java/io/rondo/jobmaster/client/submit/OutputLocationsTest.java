@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.InputSplit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,18 +71,18 @@ class OutputLocationsTest {
     void anInputCannotBeReplaced() {
         List<InputSplit> splits = List.of(reading("rondo:/in/a/part-0"), new InputSplit(0, List.of()));
         for (String output : List.of("rondo:/in", "rondo:/in/a", "rondo:/in/a/part-0")) {
-            List<OutputTarget> replacing = List.of(new OutputTarget("main", output, true));
+            List<PlannedOutput> replacing = List.of(PlannedOutput.directory("main", output, true));
             assertEquals(
                     "output-is-input",
                     assertThrows(RondoException.class, () -> OutputLocations.requireNoInputReplaced(replacing, splits))
                             .code());
         }
-        OutputLocations.requireNoInputReplaced(List.of(new OutputTarget("main", "rondo:/in/b", true)), splits);
+        OutputLocations.requireNoInputReplaced(List.of(PlannedOutput.directory("main", "rondo:/in/b", true)), splits);
     }
 
     @Test
     void anOutputInsideAnInputIsRefused() {
-        List<OutputTarget> inside = List.of(new OutputTarget("main", "rondo:/in/x/out", false));
+        List<PlannedOutput> inside = List.of(PlannedOutput.directory("main", "rondo:/in/x/out", false));
         assertEquals(
                 "output-in-input",
                 assertThrows(
@@ -96,6 +95,6 @@ class OutputLocationsTest {
         OutputLocations.requireOutsideInputs(
                 inside, List.of("rondo:/in/x/out2", "rondo:/i", "file:///in", "rondo:/[ab]n", "rondo:/in/x/o?t/part*"));
         OutputLocations.requireOutsideInputs(
-                List.of(new OutputTarget("main", "rondo:/in/_out/x", false)), List.of("rondo:/in"));
+                List.of(PlannedOutput.directory("main", "rondo:/in/_out/x", false)), List.of("rondo:/in"));
     }
 }
