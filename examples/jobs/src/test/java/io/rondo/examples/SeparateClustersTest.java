@@ -3,7 +3,7 @@ package io.rondo.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.local.TestJob;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

@@ -3,7 +3,7 @@ package io.rondo.worker.commit;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.StageKind;

@@ -5,7 +5,7 @@ import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.text.Quantities;
 import io.rondo.command.ExitCode;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;

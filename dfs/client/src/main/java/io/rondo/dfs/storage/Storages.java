@@ -2,6 +2,7 @@ package io.rondo.dfs.storage;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
 import java.util.Map;

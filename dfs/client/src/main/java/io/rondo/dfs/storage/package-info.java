@@ -1,5 +1,5 @@
 /**
- * Local files and the store as inputs and outputs of jobs. Start with {@link io.rondo.dfs.storage.Storages}. Storages
+ * The store as input and output of jobs, and the storage of each scheme. Start with {@link io.rondo.dfs.storage.Storages}. Storages
  * of other systems implement the interfaces of {@code io.rondo.plan.storage} and are loaded from the class path.
  */
 package io.rondo.dfs.storage;

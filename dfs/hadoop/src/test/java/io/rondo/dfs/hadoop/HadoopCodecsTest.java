@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.RecordReader;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.format.TextLines;
 import io.rondo.plan.storage.Storage;
 import java.io.ByteArrayOutputStream;

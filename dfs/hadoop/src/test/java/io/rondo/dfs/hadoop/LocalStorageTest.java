@@ -1,6 +1,6 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

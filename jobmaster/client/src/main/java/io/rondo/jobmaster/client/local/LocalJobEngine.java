@@ -3,7 +3,7 @@ package io.rondo.jobmaster.client.local;
 import io.rondo.api.Program;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.submit.JobPlanner;
 import io.rondo.jobmaster.client.submit.JobRequest;
 import io.rondo.jobmaster.client.submit.LoadedProgram;

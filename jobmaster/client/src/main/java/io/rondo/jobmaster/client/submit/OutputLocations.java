@@ -2,7 +2,7 @@ package io.rondo.jobmaster.client.submit;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.InputSplit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.storage.LocalStorage;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.storage.Storage;

@@ -1,4 +1,4 @@
-package io.rondo.dfs.storage;
+package io.rondo.engine.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

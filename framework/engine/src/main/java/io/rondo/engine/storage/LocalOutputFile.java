@@ -1,4 +1,4 @@
-package io.rondo.dfs.storage;
+package io.rondo.engine.storage;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.disk.Disk;
