@@ -205,11 +205,9 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideInAPackage("io.rondo.api..")
-                .and()
-                .resideOutsideOfPackage("io.rondo.api.local") // runs plans
                 .should()
                 .dependOnClassesThat(engine().and(resideOutsideOfPackages(
-                        "io.rondo.plan.format", "io.rondo.plan.compress", "io.rondo.plan.bytes"))));
+                        "io.rondo.plan.format", "io.rondo.plan.compress", "io.rondo.plan.bytes", "io.rondo.plan.spi"))));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.rondo.client;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
-import io.rondo.jobmaster.client.submit.JobPlanner;
+import io.rondo.engine.planner.JobPlanner;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.rondo.client;
 
 import io.rondo.api.Program;
-import io.rondo.jobmaster.client.submit.LoadedProgram;
+import io.rondo.engine.planner.LoadedProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.submit.JobRequest;
-import io.rondo.jobmaster.client.submit.LoadedProgram;
-import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.testing.graph.RandomGraph;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.engine.planner.JobClassLoader;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
-import io.rondo.jobmaster.client.submit.JobClassLoader;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

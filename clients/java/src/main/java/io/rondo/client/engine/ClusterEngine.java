@@ -6,12 +6,12 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.submit.JobRequest;
-import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 import java.time.Duration;
 

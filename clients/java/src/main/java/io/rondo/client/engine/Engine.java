@@ -1,10 +1,10 @@
 package io.rondo.client.engine;
 
 import io.rondo.base.config.Settings;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.submit.JobRequest;
-import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.rondo.client.engine;
 
 import io.rondo.base.config.Settings;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.submit.JobRequest;
-import io.rondo.jobmaster.client.submit.PathResolution;
 import io.rondo.plan.storage.Storage;
 
 /** Passes all calls on to another engine. Subclasses add to some of them. */

@@ -6,14 +6,14 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planner.ReducerCount;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.jobmaster.client.submit.JobRequest;
-import io.rondo.jobmaster.client.submit.LoadedProgram;
-import io.rondo.jobmaster.client.submit.PathResolution;
-import io.rondo.jobmaster.client.submit.ReducerCount;
 import java.util.List;
 import java.util.Map;
 

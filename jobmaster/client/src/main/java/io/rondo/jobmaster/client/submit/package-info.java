@@ -1,5 +1,5 @@
 /**
- * Prepares a job on the client: loads the program, cuts its inputs into splits, samples keys and uploads code. Read
- * {@link io.rondo.jobmaster.client.submit.JobPreparation} first.
+ * Turns a planned job into a submission, and uploads its code. Start with {@link
+ * io.rondo.jobmaster.client.submit.JobPreparation}.
  */
 package io.rondo.jobmaster.client.submit;

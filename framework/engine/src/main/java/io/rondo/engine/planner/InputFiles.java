@@ -1,0 +1,151 @@
+package io.rondo.engine.planner;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.plan.storage.Storage;
+import io.rondo.plan.storage.Storage.Entry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the files of an input path as Hadoop's {@code FileInputFormat} does. A path stands for a file, for all files
+ * below a directory, or for several such paths with commas between them and with wildcards ({@link GlobPattern}). If a
+ * file has exactly this name, the path stands for that file. Names that begin with a dot or an underscore are skipped
+ * unless the path contains them.
+ */
+final class InputFiles {
+    private final Function<String, Storage> storages;
+    private final Function<String, String> resolve;
+
+    /**
+     * @param storages finds the storage of a URI
+     * @param resolve turns a path of the program into a URI
+     */
+    InputFiles(Function<String, Storage> storages, Function<String, String> resolve) {
+        this.storages = storages;
+        this.resolve = resolve;
+    }
+
+    /** A file or directory and its storage. */
+    record Found(Storage storage, Entry file) {}
+
+    /**
+     * Returns the files in the order of the paths between commas, and by name. The list may be empty, since a directory
+     * without data is allowed. Throws USER {@code input-missing} if the path, or one of several, matches nothing.
+     */
+    List<Found> of(String path) throws IOException {
+        Optional<Found> there = find(path);
+        List<Found> files = new ArrayList<>();
+        if (there.isPresent()) {
+            collect(there.get(), List.of(), files);
+            return files;
+        }
+        List<String> parts = GlobPattern.parts(path);
+        if (parts.size() > 1) {
+            for (String part : parts) {
+                if (!part.isEmpty()) {
+                    files.addAll(of(part));
+                }
+            }
+            return files;
+        }
+        Map<String, Found> matching = new TreeMap<>(); // two alternatives may match the same file
+        if (GlobPattern.wildcard(path) >= 0) {
+            for (String pattern : GlobPattern.alternatives(path)) {
+                match(pattern, false)
+                        .forEach(found -> matching.putIfAbsent(found.file().uri(), found));
+            }
+        }
+        if (matching.isEmpty() && !matchesHidden(path)) {
+            throw RondoException.user(
+                    "input-missing",
+                    GlobPattern.wildcard(path) >= 0
+                            ? "No file matches the input " + path + "."
+                            : "The input " + path + " does not exist (looked for " + resolve.apply(path) + ").");
+        }
+        for (Found found : matching.values()) {
+            collect(found, List.of(), files);
+        }
+        return files;
+    }
+
+    /** A directory with nothing but _SUCCESS is a day without data, also if it is read with a wildcard. */
+    private boolean matchesHidden(String path) throws IOException {
+        for (String pattern : GlobPattern.alternatives(path)) {
+            if (!match(pattern, true).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<Found> find(String path) throws IOException {
+        String uri = resolve.apply(path);
+        Storage storage = storages.apply(uri);
+        return storage.stat(uri).map(entry -> new Found(storage, entry));
+    }
+
+    /** @param above identities of the directories above, since a link may lead back to one of them */
+    private void collect(Found found, List<String> above, List<Found> files) throws IOException {
+        if (!found.file().directory()) {
+            files.add(found);
+            return;
+        }
+        if (above.contains(found.file().identity()) && !found.file().identity().isEmpty()) {
+            return;
+        }
+        List<String> way = new ArrayList<>(above);
+        way.add(found.file().identity());
+        for (Entry child : found.storage().list(found.file().uri())) {
+            if (!hidden(found.storage().name(child))) {
+                collect(new Found(found.storage(), child), way, files);
+            }
+        }
+    }
+
+    /** Names that Hadoop's input formats skip. */
+    static boolean hidden(String name) {
+        return name.startsWith(".") || name.startsWith("_");
+    }
+
+    /** Matches a pattern without braces name by name, from the last directory before the first wildcard. */
+    private List<Found> match(String pattern, boolean lastMayBeHidden) throws IOException {
+        int wildcard = GlobPattern.wildcard(pattern);
+        if (wildcard < 0) {
+            return find(pattern).stream().toList();
+        }
+        int names = pattern.lastIndexOf('/', wildcard) + 1;
+        List<Found> matching =
+                find(names == 0 ? "." : pattern.substring(0, names)).stream().toList();
+        String[] steps = pattern.substring(names).split("/");
+        for (int i = 0; i < steps.length; i++) {
+            if (!steps[i].isEmpty()) {
+                matching = children(matching, steps[i], lastMayBeHidden && i == steps.length - 1);
+            }
+        }
+        return matching;
+    }
+
+    private static List<Found> children(List<Found> directories, String pattern, boolean withHidden)
+            throws IOException {
+        Pattern name = GlobPattern.name(pattern);
+        boolean named = withHidden || GlobPattern.wildcard(pattern) < 0 || hidden(pattern);
+        List<Found> children = new ArrayList<>();
+        for (Found directory : directories) {
+            if (directory.file().directory()) {
+                for (Entry child : directory.storage().list(directory.file().uri())) {
+                    String called = directory.storage().name(child);
+                    if (name.matcher(called).matches() && (named || !hidden(called))) {
+                        children.add(new Found(directory.storage(), child));
+                    }
+                }
+            }
+        }
+        return children;
+    }
+}

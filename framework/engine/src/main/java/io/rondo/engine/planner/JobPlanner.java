@@ -1,0 +1,254 @@
+package io.rondo.engine.planner;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Program;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.Plans;
+import io.rondo.plan.codec.NoCodecException;
+import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.stage.JobLimits;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
+ * which keys each gets. Checks inputs and outputs, and writes nothing.
+ */
+public final class JobPlanner {
+    private final Function<String, Storage> storages;
+    private final PathResolution paths;
+
+    /** @param storages finds the storage of a URI */
+    public JobPlanner(Function<String, Storage> storages, PathResolution paths) {
+        this.storages = storages;
+        this.paths = paths;
+    }
+
+    /**
+     * A job that can run.
+     *
+     * @param splits one for each map task, in the order of the stages
+     * @param outputs in the order of the plan's
+     * @param settings those that tasks see
+     */
+    public record PlannedJob(
+            StageGraph graph, List<InputSplit> splits, List<PlannedOutput> outputs, Map<String, String> settings) {
+        public JobPlan plan() {
+            return graph.plan();
+        }
+
+        /** The tasks of all stages that do not read an input. */
+        public long reducers() {
+            return graph.stages().stream().mapToLong(Stage::tasks).sum() - splits.size();
+        }
+    }
+
+    /**
+     * Plans a job. Throws USER errors that say what to correct.
+     *
+     * @param writable throws if the user may not write an output
+     */
+    public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable) {
+        checkCompression(request.settings());
+        JobPlan plan = define(request);
+        List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable);
+        List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
+        OutputLocations.requireNoInputReplaced(outputs, splits);
+        OutputLocations.requireOutsideInputs(
+                outputs.stream().filter(output -> !output.isSink()).toList(),
+                plan.inputs().stream()
+                        .flatMap(input -> input.paths().stream())
+                        .flatMap(path -> GlobPattern.parts(path).stream())
+                        .flatMap(path -> GlobPattern.alternatives(path).stream())
+                        .map(paths::uri)
+                        .toList());
+        checkFiles(request.files());
+        List<List<InputSplit>> byInput = new ArrayList<>();
+        plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
+        splits.forEach(split -> byInput.get(split.input()).add(split));
+        StageGraph graph = cut(plan, byInput, request);
+        PlannedJob job = new PlannedJob(graph, inOrder(graph, byInput), outputs, settings(plan, request.settings()));
+        checkSize(job);
+        return job;
+    }
+
+    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobRequest request) {
+        long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
+        long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
+        if (foldBuffer == 0 && paths.local()) {
+            foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
+        }
+        KeySampler sampler =
+                new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
+        try {
+            return StageGraph.of(
+                    plan,
+                    sampler.withRanges(plan, SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer)));
+        } catch (NoCodecException e) {
+            throw new IllegalPlan(e.getMessage(), e);
+        }
+    }
+
+    private static long bytes(SettingKey key, JobRequest request) {
+        return Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue())))
+                .bytes(key);
+    }
+
+    /** The splits of all inputs in the order of the map tasks. */
+    static List<InputSplit> inOrder(StageGraph graph, List<List<InputSplit>> splits) {
+        return graph.inputs().stream()
+                .flatMap(input -> splits.get(input).stream())
+                .toList();
+    }
+
+    private static void checkSize(PlannedJob job) {
+        int stages = job.graph().stages().size();
+        if (stages > JobLimits.MAX_STAGES) {
+            throw RondoException.user(
+                    "too-many-stages",
+                    "A job has at most " + JobLimits.MAX_STAGES + " stages, not " + stages
+                            + ". Write a loop as a Workflow, with a job for each round.");
+        }
+        long reducers = job.reducers();
+        if (reducers > JobLimits.MAX_TASKS) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "A job has at most " + JobLimits.MAX_TASKS + " reducers, not " + reducers
+                            + ": see .reducers(n) in the program, or rondo.reducers.");
+        }
+    }
+
+    /** The program's own settings take precedence over those of the submitter. */
+    private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
+        Map<String, String> settings = new TreeMap<>(given);
+        if (!plan.speculation()) {
+            settings.put(SettingKey.SPECULATION.key(), "false");
+        }
+        return settings;
+    }
+
+    /** Tasks open side files by their names, so these must differ. */
+    private static void checkFiles(List<Path> files) {
+        Set<Path> names = new HashSet<>();
+        for (Path file : files) {
+            requireReadable("files", file);
+            if (!names.add(file.getFileName())) {
+                throw RondoException.user(
+                        "file-twice", "--files names two files called " + file.getFileName() + ". Rename one.");
+            }
+        }
+    }
+
+    /**
+     * Throws USER {@code file-missing} if a file cannot be read.
+     *
+     * @param option the one of {@code bin/submit} that names the file
+     */
+    public static void requireReadable(String option, Path file) {
+        if (!Files.isReadable(file)) {
+            throw RondoException.user("file-missing", "--" + option + " names " + file + ", which cannot be read.");
+        }
+    }
+
+    /**
+     * Throws USER {@code plan-not-deterministic} if a task's plan differs from the client's.
+     *
+     * @param fingerprint of the client's plan
+     * @param plan the task's
+     */
+    public static void requireSame(String fingerprint, JobPlan plan) {
+        if (!plan.fingerprint().equals(fingerprint)) {
+            throw RondoException.user(
+                    "plan-not-deterministic",
+                    "The program made a different plan here than on the client. define() must depend on its arguments"
+                            + " alone: not on files, the time, the environment or random numbers.");
+        }
+    }
+
+    private static void checkCompression(Map<String, String> settings) {
+        String key = SettingKey.OUTPUT_COMPRESSION.key();
+        try {
+            Compressions.named(settings.getOrDefault(key, "none"));
+        } catch (IllegalArgumentException e) {
+            throw RondoException.user("setting-invalid", "The setting " + key + ": " + e.getMessage());
+        }
+    }
+
+    /** Everything that the program throws is reported as a USER error. */
+    private static JobPlan define(JobRequest request) {
+        Program program = request.program().program();
+        try {
+            // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
+            return request.overwrite()
+                    ? Plans.defineWithAllArguments(program, request.arguments())
+                    : Plans.define(program, request.arguments());
+        } catch (IllegalPlan | RondoException e) {
+            throw e;
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            throw failed(program, e, MissingClass.advice(e).orElseGet(e::toString));
+        }
+    }
+
+    private static RondoException failed(Program program, Throwable e, String why) {
+        StackTraceElement[] trace = e.getStackTrace();
+        String own = program.getClass().getName();
+        String where = Arrays.stream(trace)
+                .filter(frame -> frame.getClassName().startsWith(own))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+        return new RondoException(
+                ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
+    }
+
+    private List<PlannedOutput> outputs(JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable) {
+        OutputLocations.requireSeparate(
+                plan.outputPaths().stream().map(paths::uri).toList());
+        List<PlannedOutput> targets = new ArrayList<>();
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            PlannedOutput target = output.files()
+                    .map(files -> directory(output.name(), files.path(), overwrite))
+                    .orElseGet(() -> PlannedOutput.sink(
+                            output.name(), output.destination().name()));
+            writable.accept(target);
+            targets.add(target);
+        }
+        return targets;
+    }
+
+    private PlannedOutput directory(String name, String path, boolean overwrite) {
+        String uri = paths.uri(path);
+        Storage storage = storages.apply(uri);
+        try {
+            if (!overwrite && storage.stat(uri).isPresent()) {
+                throw RondoException.user(
+                        "output-exists",
+                        "The output " + path + " exists already and nothing in it was touched. Choose"
+                                + " another, remove it, or give --overwrite.");
+            }
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "output-unusable", "The output " + path + " cannot be used: " + e, e);
+        }
+        return PlannedOutput.directory(name, uri, overwrite);
+    }
+}

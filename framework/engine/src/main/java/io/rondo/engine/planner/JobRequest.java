@@ -1,0 +1,64 @@
+package io.rondo.engine.planner;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the user submits. {@code jars} contain the program; {@code reducers} is used if the plan does not set their
+ * number.
+ */
+public record JobRequest(
+        LoadedProgram program,
+        List<Path> jars,
+        List<String> arguments,
+        List<Path> libraries,
+        List<Path> files,
+        Map<String, String> settings,
+        boolean overwrite,
+        long splitBytes,
+        ReducerCount reducers,
+        String user) {
+    /**
+     * A program of this class path, with what {@code bin/submit} would be given for it.
+     *
+     * @param given as {@code -D} gives them: settings of the engine, which begin with {@code rondo.}, and the
+     *     program's own
+     * @param others settings of the engine that {@code given} may override
+     */
+    public static JobRequest of(
+            LoadedProgram program,
+            List<String> arguments,
+            List<Path> files,
+            Map<String, String> given,
+            Settings others,
+            boolean overwrite) {
+        Map<String, String> engine = new HashMap<>(others.given());
+        Map<String, String> own = new HashMap<>();
+        given.forEach((key, value) -> (key.startsWith("rondo.") ? engine : own).put(key, value));
+        Settings settings = Settings.of(engine);
+        own.putAll(settings.jobSettings());
+        return new JobRequest(
+                program,
+                List.of(),
+                arguments,
+                List.of(),
+                files,
+                own,
+                overwrite,
+                settings.bytes(SettingKey.SPLIT_SIZE),
+                ReducerCount.of(settings),
+                System.getProperty("user.name"));
+    }
+
+    /** The same request with the default of a setting. */
+    public JobRequest without(SettingKey setting) {
+        Map<String, String> others = new HashMap<>(settings);
+        others.remove(setting.key());
+        return new JobRequest(
+                program, jars, arguments, libraries, files, others, overwrite, splitBytes, reducers, user);
+    }
+}

@@ -1,0 +1,137 @@
+package io.rondo.engine.planner;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.SplitReader;
+import io.rondo.plan.shuffle.KeyRanges;
+import io.rondo.plan.shuffle.KeySample;
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.Storage;
+import io.rondo.plan.task.Pipeline;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Chooses the key ranges of a total order that no shuffle precedes. It runs the steps before it on records from evenly
+ * spaced splits, as Hadoop's InputSampler does for TeraSort. That saves the job a planning task and a pass over its
+ * records.
+ */
+final class KeySampler {
+    private static final int MAX_SPLITS = 16;
+    private static final int RECORDS = 40_000;
+
+    /** The steps may make any number of keys of each record. */
+    private static final int MAX_KEYS = 200_000;
+
+    private final Function<String, Storage> storages;
+    private final List<List<InputSplit>> splits;
+    private final SamplingContext context;
+
+    /** @param splits of each input */
+    KeySampler(Function<String, Storage> storages, List<List<InputSplit>> splits, SamplingContext context) {
+        this.storages = storages;
+        this.splits = splits;
+        this.context = context;
+    }
+
+    /** Adds the key ranges that can be found here. A step whose sample is empty is left to a planning task. */
+    JobSizes withRanges(JobPlan plan, JobSizes sizes) {
+        JobSizes found = sizes;
+        for (int step : plan.needed().stream().toArray()) {
+            if (plan.steps().get(step).action() instanceof Action.Gather gather
+                    && gather.format().totalOrder()) {
+                int partitions = sizes.partitions(step, gather.format());
+                if (partitions > 1 && followsInputs(plan, step)) {
+                    // With any ranges at all, the map stages send their records straight to this shuffle.
+                    StageGraph graph = StageGraph.of(plan, sizes.with(step, List.of(new byte[0])));
+                    found = found.with(step, KeyRanges.boundaries(sample(graph, plan.leadingTo(step)), partitions));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean followsInputs(JobPlan plan, int step) {
+        return plan.leadingTo(step).stream()
+                .filter(id -> id != step)
+                .mapToObj(id -> plan.steps().get(id).action())
+                .allMatch(action -> action instanceof Action.Read
+                        || action instanceof Action.Each
+                        || action instanceof Action.Union);
+    }
+
+    private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps) {
+        record MapTask(Stage stage, int index) {}
+        List<MapTask> tasks = new ArrayList<>();
+        for (Stage stage : graph.stages()) {
+            for (int task = 0; stage.kind() == Stage.Kind.MAP && task < stage.tasks(); task++) {
+                if (steps.get(graph.head(stage, task).step().id())) {
+                    tasks.add(new MapTask(stage, task));
+                }
+            }
+        }
+        List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
+        SamplingHost host = new SamplingHost(context, new KeySample(MAX_KEYS, Integer.MAX_VALUE, 0));
+        int chosen = Math.min(MAX_SPLITS, tasks.size());
+        for (int i = 0; i < chosen; i++) {
+            MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
+            InputSplit split = ordered.get(graph.split(task.stage, task.index));
+            try (Pipeline pipeline = new Pipeline(graph, task.stage, task.index, host, steps::get)) {
+                pipeline.setup();
+                read(
+                        SplitReader.of(
+                                graph.plan(),
+                                split,
+                                slice -> storages.apply(slice.uri()).open(slice)),
+                        RECORDS / chosen,
+                        pipeline);
+                pipeline.cleanup(); // a mapper that adds up in memory emits only here
+            } catch (RondoException e) {
+                throw e;
+            } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+                if (Compressions.lacksLibrary(e)) {
+                    return List.of(); // the workers have it
+                }
+                throw failed(e);
+            }
+        }
+        return host.sample().keys();
+    }
+
+    private RondoException failed(Throwable e) {
+        return new RondoException(
+                ErrorKind.USER,
+                "sampling-failed",
+                "The mapper failed on a sample of the input, which is read to choose the key ranges: " + e + ". Input: "
+                        + context.input()
+                        + MissingClass.advice(e).map(advice -> ". " + advice).orElse(""),
+                e);
+    }
+
+    private void read(SplitReader reader, int most, Pipeline pipeline) throws Exception {
+        try (reader) {
+            for (int left = most; left > 0 && reader.next(); left--) {
+                context.setPosition(reader.input(), reader.offset());
+                pipeline.accept(reader.key(), reader.value());
+            }
+        } catch (ConnectorFailure e) {
+            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage());
+        } catch (UnreadableInput e) {
+            throw RondoException.user(
+                    "input-unreadable", "The input " + reader.input() + " cannot be read: " + e.getMessage());
+        } catch (IOException e) {
+            throw RondoException.user("input-unreadable", "The input " + reader.input() + " cannot be read: " + e);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.rondo.engine.planner;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.plan.InputSplit;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks where a job's outputs and inputs are, before anything is written. An output is published as a whole directory,
+ * so outputs cannot be nested, and none can replace an input.
+ */
+final class OutputLocations {
+    private static final int MAX_NAME = 255;
+
+    private OutputLocations() {}
+
+    /**
+     * The resolved path of a directory or file.
+     *
+     * @param store the URI's scheme
+     * @param host empty if the URI has none; it then matches any host
+     */
+    private record Location(String store, String host, List<String> names) {
+        static Location of(String uri) {
+            int colon = uri.indexOf(':');
+            String scheme = uri.substring(0, colon);
+            if (scheme.equals("file")) {
+                return new Location(
+                        scheme, "", names(real(LocalStorage.path(uri)).toString()));
+            }
+            String rest = uri.substring(colon + 1);
+            int path = rest.startsWith("//") ? rest.indexOf('/', 2) : 0;
+            // A cluster has one store, whichever address of it the URI has.
+            String host = path <= 0 || scheme.equals("rondo") ? "" : rest.substring(2, path);
+            return new Location(scheme, host, names(path < 0 ? "" : rest.substring(path)));
+        }
+
+        /** Resolves symbolic links in the existing part of the path. */
+        private static Path real(Path path) {
+            Path whole = path.toAbsolutePath().normalize();
+            for (Path there = whole; there != null; there = there.getParent()) {
+                try {
+                    return there.toRealPath().resolve(there.relativize(whole)).normalize();
+                } catch (IOException e) {
+                    continue; // it does not exist yet, but a directory above it may
+                }
+            }
+            return whole;
+        }
+
+        private static List<String> names(String path) {
+            List<String> names = new ArrayList<>();
+            for (String name : path.split("/")) {
+                if (name.equals("..") && !names.isEmpty()) {
+                    names.remove(names.size() - 1);
+                } else if (!name.isEmpty() && !name.equals(".") && !name.equals("..")) {
+                    names.add(name);
+                }
+            }
+            return names;
+        }
+
+        private boolean sameStore(Location other) {
+            return store.equals(other.store) && (host.equals(other.host) || host.isEmpty() || other.host.isEmpty());
+        }
+
+        boolean contains(Location other) {
+            return sameStore(other)
+                    && other.names.size() >= names.size()
+                    && other.names.subList(0, names.size()).equals(names);
+        }
+
+        /** Like {@link #contains}, but these names may have wildcards. */
+        boolean mayContain(Location other) {
+            if (!sameStore(other) || other.names.size() < names.size()) {
+                return false;
+            }
+            for (int i = 0; i < names.size(); i++) {
+                String name = names.get(i);
+                if (!name.equals(other.names.get(i))
+                        && !(GlobPattern.wildcard(name) >= 0
+                                && GlobPattern.name(name)
+                                        .matcher(other.names.get(i))
+                                        .matches())) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        Location child(String name) {
+            List<String> longer = new ArrayList<>(names);
+            longer.add(name);
+            return new Location(store, host, longer);
+        }
+    }
+
+    /** Throws if an output is a whole store, has too long a name, or is equal to another output or nested with it. */
+    static void requireSeparate(List<String> outputs) {
+        List<Location> places = outputs.stream().map(Location::of).toList();
+        for (int i = 0; i < places.size(); i++) {
+            if (places.get(i).names().isEmpty()) {
+                throw RondoException.user(
+                        "output-unusable",
+                        "The output " + outputs.get(i)
+                                + " names no directory. Write a path such as "
+                                + places.get(i).store() + ":/out; the text after // is the name of a host.");
+            }
+            for (String name : places.get(i).names()) {
+                if (places.get(i).store().equals("file") && name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME) {
+                    throw RondoException.user(
+                            "output-unusable",
+                            "The output " + outputs.get(i) + " has a name of more than " + MAX_NAME
+                                    + " bytes, which file systems do not allow. Choose a shorter one.");
+                }
+            }
+            for (int j = 0; j < i; j++) {
+                if (places.get(i).contains(places.get(j)) || places.get(j).contains(places.get(i))) {
+                    throw RondoException.user(
+                            "output-nested",
+                            "The outputs " + outputs.get(j) + " and " + outputs.get(i)
+                                    + " are the same or nested. Give each output its own directory.");
+                }
+            }
+        }
+    }
+
+    /**
+     * Throws if an output is inside an input directory, where the next run would read it. Hidden directories are never
+     * read, so they are allowed.
+     *
+     * @param inputs may have wildcards
+     */
+    static void requireOutsideInputs(List<PlannedOutput> outputs, List<String> inputs) {
+        for (String input : inputs) {
+            Location read = Location.of(input);
+            for (PlannedOutput output : outputs) {
+                Location written = Location.of(output.place());
+                if (read.mayContain(written)
+                        && written
+                                .names()
+                                .subList(read.names().size(), written.names().size())
+                                .stream()
+                                .noneMatch(InputFiles::hidden)) {
+                    throw RondoException.user(
+                            "output-in-input",
+                            "The output " + output.place() + " is inside the input " + input
+                                    + ", so the next run would read it. Choose another output.");
+                }
+            }
+        }
+    }
+
+    /** Throws if an output would replace an input. */
+    static void requireNoInputReplaced(List<PlannedOutput> outputs, List<InputSplit> splits) {
+        List<PlannedOutput> replacing =
+                outputs.stream().filter(PlannedOutput::overwrite).toList();
+        if (replacing.isEmpty()) {
+            return;
+        }
+        List<Location> places =
+                replacing.stream().map(output -> Location.of(output.place())).toList();
+        Map<String, Location> directories = new HashMap<>();
+        for (InputSplit split : splits) {
+            for (FileSlice slice : split.slices()) {
+                int name = slice.uri().lastIndexOf('/') + 1;
+                Location file = directories
+                        .computeIfAbsent(slice.uri().substring(0, name), Location::of)
+                        .child(slice.uri().substring(name));
+                for (int i = 0; i < places.size(); i++) {
+                    if (places.get(i).contains(file)) {
+                        throw RondoException.user(
+                                "output-is-input",
+                                "The output " + replacing.get(i).place() + " would replace the input " + slice.uri()
+                                        + ". Choose another output.");
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.rondo.engine.planner;
+
+import io.rondo.api.Input;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.api.io.RecordReader;
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.io.SplitReader;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Opens the files that a task reads beside its input, for {@link io.rondo.api.TaskContext#read}. */
+public final class SideInputs {
+    private SideInputs() {}
+
+    /**
+     * Throws USER {@code input-missing} if a path matches nothing.
+     *
+     * @param progress runs at each read, so that the task is not taken for hung
+     */
+    @SuppressWarnings("unchecked") // the records are those of the input's format
+    public static <K, V> RecordReader<K, V> read(
+            Input<K, V> input, Function<String, Storage> storages, Runnable progress) throws IOException {
+        InputFiles files = new InputFiles(storages, SideInputs::uri);
+        List<FileSlice> slices = new ArrayList<>();
+        for (String path : input.paths()) {
+            for (InputFiles.Found found : files.of(path)) {
+                Storage.Entry file = found.file();
+                slices.add(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of()));
+            }
+        }
+        return (RecordReader<K, V>) SplitReader.of(
+                new InputPlan<>(input),
+                new InputSplit(0, slices),
+                slice -> new ReportingFile(storages.apply(slice.uri()).open(slice), progress));
+    }
+
+    private static String uri(String path) {
+        if (path.matches("(?is)rondo://[^/].*")) {
+            throw RondoException.user(
+                    ErrorCode.BAD_PATH,
+                    "A task reads the store of its own cluster only. Write " + path
+                            + " without the address, as rondo:/path.");
+        }
+        return new PathResolution(true).uri(path);
+    }
+
+    private record ReportingFile(InputFile file, Runnable progress) implements InputFile {
+        @Override
+        public long length() {
+            return file.length();
+        }
+
+        @Override
+        public int read(long position, byte[] target, int offset, int length) throws IOException {
+            progress.run();
+            return file.read(position, target, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.rondo.engine.planner;
+
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.stage.JobSizes;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Estimates the sizes of a job's steps from those of its inputs. A shuffle gets partitions for all the input that leads
+ * to it, since too many cost less than too few. The estimates of bytes only decide which side of a join is measured.
+ */
+public final class SizeEstimates {
+    /** Even small workers have five times this much for each task. */
+    private static final long MIN_FOLD_BUFFER = 2 << 20;
+
+    private static final long MAX_FOLD_BUFFER = 256 << 20;
+    /** Tasks in this process take a thirtieth of their share of the heap for a fold's keys. */
+    private static final int HEAP_DIVISOR = 30;
+
+    /** So many open segments take 16 MiB, which small workers have too. */
+    private static final int MERGE_WIDTH = 64;
+
+    // A filter is assumed to leave half of its input, and a fold a tenth.
+    private static final int FILTER_DIVISOR = 2;
+    private static final int FOLD_DIVISOR = 10;
+
+    private SizeEstimates() {}
+
+    /**
+     * The sizes of a job, without key ranges.
+     *
+     * @param splits of each input
+     */
+    public static JobSizes of(
+            JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit, long foldBuffer) {
+        long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
+        List<BitSet> inputs = new ArrayList<>();
+        List<JobSizes.StepSize> steps = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            BitSet above = new BitSet();
+            double bytes = 0;
+            if (step.action() instanceof Action.Read read) {
+                above.set(read.input());
+                bytes = (double) inputBytes[read.input()];
+            }
+            for (int input : step.inputs()) {
+                above.or(inputs.get(input));
+                bytes += (double) steps.get(input).bytes();
+            }
+            inputs.add(above);
+            int partitions = reducers.orFor(
+                    above.stream().mapToLong(input -> inputBytes[input]).sum());
+            steps.add(new JobSizes.StepSize((long) (bytes / divisor(step)), partitions, List.of()));
+        }
+        return new JobSizes(
+                splits.stream().map(List::size).toList(),
+                steps,
+                broadcastLimit,
+                (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)),
+                MERGE_WIDTH);
+    }
+
+    /** The fold buffer of tasks that run in this process. */
+    static long localFoldBuffer(int slots) {
+        return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR;
+    }
+
+    private static int divisor(Step step) {
+        if (step.action() instanceof Action.Gather gather
+                && gather.format().fold().isPresent()) {
+            return FOLD_DIVISOR;
+        }
+        return step.verb().equals("filter") ? FILTER_DIVISOR : 1;
+    }
+}
