@@ -40,26 +40,13 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only daemons talk to ZooKeeper. -->
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.rondo</groupId>
-          <artifactId>rondo-coordination</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-jobmaster-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.rondo</groupId>
-          <artifactId>rondo-coordination</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- The client defines programs and splits their inputs, so it knows the same types and files as a worker. -->
     <dependency>

@@ -30,10 +30,6 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
-      <artifactId>rondo-coordination</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rondo</groupId>
       <artifactId>rondo-testing</artifactId>
       <scope>test</scope>
     </dependency>

@@ -15,12 +15,13 @@ import io.rondo.base.time.Clock;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkServer;
 import io.rondo.base.wire.FeatureLevels;
+import io.rondo.coordination.ClusterDescription;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Membership;
 import io.rondo.dfs.chunk.ChunkClient;
 import io.rondo.dfs.chunk.ChunkSnapshotStore;
-import io.rondo.dfs.client.ClusterDescription;
 import io.rondo.dfs.client.ClusterProtocol;
+import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.namespace.BootstrapSlotTables;
@@ -116,7 +117,7 @@ public final class StorageNode implements AutoCloseable {
                 .bind(access, tokenKeys)
                 .on(
                         ClusterProtocol.DESCRIBE,
-                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination)))
+                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination, ClusterView::new)))
                 .on(
                         ClusterProtocol.UPGRADE,
                         (upgrade, caller) -> access.asAdministrator(
@@ -124,7 +125,7 @@ public final class StorageNode implements AutoCloseable {
                                 "Upgrade",
                                 List.of(),
                                 () -> CompletableFuture.supplyAsync(
-                                        () -> ClusterDescription.upgrade(coordination, upgrade))))
+                                        () -> upgrade(coordination, upgrade))))
                 .on(
                         StorageProtocol.CALL,
                         (request, caller) -> access.asAdministrator(
@@ -172,7 +173,7 @@ public final class StorageNode implements AutoCloseable {
                 this::end));
         TrashEmptier trash = parts.add(new TrashEmptier(
                 calls::call,
-                () -> ClusterDescription.of(coordination).namespaceLeader().equals(address.toString()),
+                () -> ClusterDescription.of(coordination, ClusterView::new).namespaceLeader().equals(address.toString()),
                 Clock.SYSTEM,
                 settings.trash()));
         monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader())));
@@ -181,6 +182,15 @@ public final class StorageNode implements AutoCloseable {
         reporter.start();
         trash.start();
         scrubber.start();
+    }
+
+    /** Returns the cluster's feature level, after raising it if the request says so. */
+    private static ClusterProtocol.Level upgrade(Coordination coordination, ClusterProtocol.Upgrade upgrade) {
+        int newest = FeatureLevels.SUPPORTED.newest();
+        if (upgrade.finalise()) {
+            coordination.finalise(newest);
+        }
+        return new ClusterProtocol.Level(coordination.level(), newest);
     }
 
     private long sweep(Duration held) {

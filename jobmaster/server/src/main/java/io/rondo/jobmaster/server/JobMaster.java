@@ -19,14 +19,15 @@ import io.rondo.base.security.Groups;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Wire;
+import io.rondo.coordination.ClusterDescription;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Membership;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
 import io.rondo.coordination.leader.LeaderHost;
 import io.rondo.coordination.leader.LeaderSpec;
-import io.rondo.dfs.client.ClusterDescription;
 import io.rondo.dfs.client.ClusterProtocol;
+import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -179,7 +180,7 @@ public final class JobMaster implements AutoCloseable {
                 .addTo(new RpcServices())
                 .on(
                         ClusterProtocol.DESCRIBE,
-                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination)))
+                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination, ClusterView::new)))
                 .on(ClientProtocol.SUBMIT, (request, caller) -> submit(request, caller))
                 .on(
                         ClientProtocol.WATCH,

@@ -1,20 +1,21 @@
-package io.rondo.dfs.client;
+package io.rondo.coordination;
 
 import io.rondo.base.rpc.Address;
-import io.rondo.base.wire.FeatureLevels;
-import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Membership.Member;
-import io.rondo.coordination.Role;
-import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import java.util.List;
 
 /** Describes the cluster as ZooKeeper knows it. Addresses may be out of date. Calls block. */
 public final class ClusterDescription {
     private ClusterDescription() {}
 
-    public static ClusterView of(Coordination coordination) {
+    /** Makes a description of addresses. A leader's address is empty while there is none. */
+    public interface View<V> {
+        V of(List<String> masters, List<String> storage, String leadingMaster, String namespaceLeader);
+    }
+
+    public static <V> V of(Coordination coordination, View<V> view) {
         List<Member> members = coordination.membership().members();
-        return new ClusterView(
+        return view.of(
                 addresses(members, Member.MASTER),
                 addresses(members, Member.STORAGE),
                 leader(coordination, Role.JOBMASTER),
@@ -32,15 +33,6 @@ public final class ClusterDescription {
         return addresses(coordination.membership().members(), Member.MASTER).stream()
                 .map(Address::parse)
                 .toList();
-    }
-
-    /** Returns the cluster's feature level, after raising it if the request says so. */
-    public static ClusterProtocol.Level upgrade(Coordination coordination, ClusterProtocol.Upgrade upgrade) {
-        int newest = FeatureLevels.SUPPORTED.newest();
-        if (upgrade.finalise()) {
-            coordination.finalise(newest);
-        }
-        return new ClusterProtocol.Level(coordination.level(), newest);
     }
 
     private static List<String> addresses(List<Member> members, String kind) {
