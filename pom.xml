@@ -25,6 +25,7 @@
     <module>framework/base/authority</module>
     <module>framework/base/command</module>
     <module>framework/base/logging</module>
+    <module>framework/base/simulation</module>
     <module>framework/engine</module>
     <module>framework/formats/kryo</module>
     <module>framework/formats/compression</module>
@@ -201,6 +202,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

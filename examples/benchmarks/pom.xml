@@ -40,7 +40,7 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
-      <artifactId>rondo-testing</artifactId>
+      <artifactId>rondo-simulation</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>rondo-testing</artifactId>
   <name>rondo-testing</name>
-  <description>The test kit of every other module, and of the authors of jobs.</description>
+  <description>Drivers with which the authors of jobs test mappers and reducers.</description>
 
   <dependencies>
     <dependency>
@@ -23,10 +23,6 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rondo</groupId>
-      <artifactId>rondo-base</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

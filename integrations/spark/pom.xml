@@ -80,7 +80,7 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
-      <artifactId>rondo-testing</artifactId>
+      <artifactId>rondo-simulation</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
