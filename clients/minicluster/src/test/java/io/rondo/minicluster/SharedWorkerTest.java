@@ -1,6 +1,6 @@
 package io.rondo.minicluster;
 
-import static io.rondo.minicluster.Conditions.until;
+import static io.rondo.testing.Conditions.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Args;

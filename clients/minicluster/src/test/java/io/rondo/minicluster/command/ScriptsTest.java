@@ -1,6 +1,6 @@
 package io.rondo.minicluster.command;
 
-import static io.rondo.minicluster.Conditions.until;
+import static io.rondo.testing.Conditions.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.rondo.minicluster;
+package io.rondo.testing;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
