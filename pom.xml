@@ -42,6 +42,7 @@
     <module>clients/java</module>
     <module>clients/web</module>
     <module>clients/minicluster</module>
+    <module>clients/cli</module>
     <module>integrations/jdbc</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
@@ -207,6 +208,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

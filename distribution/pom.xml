@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rondo</groupId>
-      <artifactId>rondo-minicluster</artifactId>
+      <artifactId>rondo-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>

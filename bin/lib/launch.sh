@@ -165,7 +165,7 @@ make_class_archive() { # directory
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
   RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" -Duser.home="$work" \
     -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
-    io.rondo.minicluster.command.TrainingRun "$work" \
+    io.rondo.cli.TrainingRun "$work" \
     </dev/null >/dev/null 2>&1 && mv -f "$work/classes.jsa" "$1/" || rm -f "$1/classes.jsa"
   if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
   chmod -R u+w "$work"
@@ -260,7 +260,7 @@ run() { # main class, arguments
 # The engine and its examples; Hadoop only where an argument or the command asks for it.
 prepare() { # with-hadoop?
   find_java
-  build engine clients/minicluster,examples/jobs
+  build engine clients/cli,examples/jobs
   archive_classes
   classpath="$jars/engine/*"
   if [ "${1:-}" = hadoop ]; then

@@ -47,5 +47,10 @@
       <artifactId>rondo-minicluster</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

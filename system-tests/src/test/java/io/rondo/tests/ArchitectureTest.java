@@ -58,6 +58,7 @@ class ArchitectureTest {
             new Layer("clients/java", "io.rondo.client.."),
             new Layer("clients/web", "io.rondo.web.."),
             new Layer("clients/minicluster", "io.rondo.minicluster.."),
+            new Layer("clients/cli", "io.rondo.cli.."),
             new Layer("integrations", "io.rondo.jdbc.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
@@ -97,6 +98,7 @@ class ArchitectureTest {
                     "commons-cli",
                     List.of("org.apache.commons.cli.."),
                     "io.rondo.command",
+                    "io.rondo.cli",
                     "io.rondo.minicluster.command",
                     "io.rondo.coordination.zookeeper", // the command of each daemon is beside it
                     "io.rondo.dfs.node",
@@ -123,6 +125,7 @@ class ArchitectureTest {
             "io.rondo.authority",
             "io.rondo.base",
             "io.rondo.benchmarks",
+            "io.rondo.cli",
             "io.rondo.client",
             "io.rondo.command",
             "io.rondo.compression",

@@ -35,7 +35,7 @@ class SmallHeapTest {
                 "-Djava.io.tmpdir=" + temporary,
                 "-cp",
                 System.getProperty("java.class.path"),
-                "io.rondo.minicluster.command.SubmitCommand",
+                "io.rondo.cli.SubmitCommand",
                 "--quiet",
                 "examples"));
         command.addAll(List.of(words));

@@ -193,7 +193,7 @@ class JdbcTest {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classes.get(false),
-                        "io.rondo.minicluster.command.SubmitCommand",
+                        "io.rondo.cli.SubmitCommand",
                         "--libjars",
                         classes.get(true),
                         "-Drondo.max-attempts=1",

@@ -1,5 +1,2 @@
-/**
- * The commands in {@code bin/}. Start with {@link io.rondo.command.Command}. Work belongs into the modules
- * of the daemons and clients; a command only parses options and prints results.
- */
+/** The command that runs a minicluster as a daemon. */
 package io.rondo.minicluster.command;

@@ -11,7 +11,7 @@ public final class SparkMain {
         String[] all =
                 Stream.concat(Stream.of("--engine", "spark"), Stream.of(args)).toArray(String[]::new);
         EngineLoader.INSTANCE
-                .loadClass("io.rondo.minicluster.command.SubmitCommand")
+                .loadClass("io.rondo.cli.SubmitCommand")
                 .getMethod("main", String[].class)
                 .invoke(null, (Object) all);
     }

@@ -1,0 +1,48 @@
+package io.rondo.cli;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.command.Command;
+import io.rondo.command.SettingOptions;
+import io.rondo.dfs.client.RemoteStore;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** A command for a running cluster. */
+abstract class ClusterCommand extends Command {
+    ClusterCommand(String name, String arguments, String purpose) {
+        super(name, arguments, purpose);
+    }
+
+    @Override
+    protected Options options() {
+        Options options = new Options();
+        options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
+        options.addOption(SettingOptions.option());
+        return options;
+    }
+
+    static ClusterEngine connect(CommandLine line) {
+        return ClusterEngine.connect(withCluster(line));
+    }
+
+    /** Connects to the store alone, which needs no leading master. */
+    static RemoteStore openStore(CommandLine line) {
+        Settings settings = withCluster(line);
+        return RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
+                .mustAnswer();
+    }
+
+    private static Settings withCluster(CommandLine line) {
+        Settings settings = SettingOptions.with(SettingOptions.given(line));
+        if (!settings.has(SettingKey.CLUSTER)) {
+            throw RondoException.retryable(
+                    ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,68 @@
+package io.rondo.cli;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.grpc.GrpcNetwork;
+import io.rondo.base.security.Secrets;
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.transfer.TcpBulkNetwork;
+import io.rondo.command.DaemonCommand;
+import io.rondo.command.Printout;
+import io.rondo.coordination.Coordination;
+import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
+import io.rondo.coordination.zookeeper.ZooKeeperSettings;
+import io.rondo.dfs.namespace.NamespaceImport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/**
+ * {@code bin/ring import}: restores a namespace. It writes to ZooKeeper directly, since there may be no namespace
+ * leader.
+ */
+final class ImportAction {
+    private static final String WITHOUT = "without";
+    private static final String REPLACE = "replace";
+
+    private ImportAction() {}
+
+    /** Time for storage nodes to reach ZooKeeper again, which has usually just been started. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    static Options addTo(Options options) {
+        return options.addOption(Option.builder()
+                        .longOpt(WITHOUT)
+                        .hasArg()
+                        .argName("NODE")
+                        .desc("with import: a storage node that is gone for good; may be given again")
+                        .build())
+                .addOption(Option.builder()
+                        .longOpt(REPLACE)
+                        .desc("with import: gives up the namespace that the store serves now")
+                        .build());
+    }
+
+    static Printout run(CommandLine line, Settings settings) {
+        String[] without = line.getOptionValues(WITHOUT);
+        NamespaceImport.Options options = new NamespaceImport.Options(
+                Path.of(line.getArgList().get(1)),
+                without == null ? Set.of() : Set.copyOf(List.of(without)),
+                line.hasOption(REPLACE));
+        Secrets secrets = DaemonCommand.secrets(settings);
+        try (Coordination coordination = ZooKeeperCoordination.connect(ZooKeeperSettings.of(settings, secrets));
+                GrpcNetwork rpc = new GrpcNetwork(PeerRole.STORAGE, secrets);
+                TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.STORAGE, secrets)) {
+            long files = new NamespaceImport(coordination, rpc, bulk, settings.number(SettingKey.WRITE_QUORUM), TIMEOUT)
+                    .run(options);
+            return Printout.done(
+                    "The store serves the exported namespace with " + files
+                            + " files. bin/ring fsck tells whether all their data is there.",
+                    new JsonObject().with("files", files));
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.rondo.cli;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.JsonObject;
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
+import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueInfo;
+import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueList;
+import io.rondo.jobmaster.client.protocol.QueueRule;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code bin/jobs queue}: lists the queues, after a change if one is asked for. */
+final class QueueAction {
+    private static final String CHANGES = "set NAME [KEY=VALUE…] | remove NAME | load FILE";
+    static final String USAGE = "queue [" + CHANGES + "]";
+
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
+    private final Optional<ChangeQueues> change;
+
+    /** @param words those after {@code queue}; they are checked before the cluster is asked */
+    QueueAction(List<String> words) {
+        change = words.isEmpty() || words.equals(List.of("list"))
+                ? Optional.empty()
+                : Optional.of(change(words.get(0), words.subList(1, words.size())));
+    }
+
+    private static ChangeQueues change(String verb, List<String> words) {
+        if (verb.equals("set") && !words.isEmpty()) {
+            return new ChangeQueues(List.of(QueueRule.parse(words)), List.of(), false);
+        }
+        if (verb.equals("remove") && words.size() == 1) {
+            return new ChangeQueues(List.of(), words, false);
+        }
+        if (verb.equals("load") && words.size() == 1) {
+            return new ChangeQueues(rules(Path.of(words.get(0))), List.of(), true);
+        }
+        throw WrongAction.of(List.of(verb), "list | " + CHANGES);
+    }
+
+    private static List<QueueRule> rules(Path file) {
+        Map<String, QueueRule> rules = new LinkedHashMap<>();
+        List<String> lines = read(file).lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).replaceAll("^\uFEFF|#.*", "").strip();
+            if (line.isEmpty()) {
+                continue;
+            }
+            String place = file + ", line " + (i + 1) + ": ";
+            QueueRule rule;
+            try {
+                rule = QueueRule.parse(List.of(line.split("\\s+")));
+            } catch (RondoException e) {
+                throw new RondoException(e.kind(), e.code(), place + e.getMessage(), e);
+            }
+            if (rules.put(rule.name(), rule) != null) {
+                throw RondoException.user("bad-queue", place + "The queue " + rule.name() + " has an earlier line.");
+            }
+        }
+        return List.copyOf(rules.values());
+    }
+
+    private static String read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES) {
+                throw RondoException.user("bad-queue", file + " has more than 1 MiB, so it is no file of queues.");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (IOException e) {
+            throw new RondoException(ErrorKind.USER, "bad-queue", file + " is no readable file in UTF-8.", e);
+        }
+    }
+
+    /** Returns what the command prints. */
+    String run(JobClient jobs, boolean json) {
+        change.ifPresent(asked -> {
+            asked.remove().forEach(name -> requireKnown(name, jobs.queues()));
+            jobs.changeQueues(asked);
+        });
+        QueueList list = jobs.queues();
+        return json
+                ? new JsonObject()
+                        .with(
+                                "queues",
+                                list.queues().stream().map(QueueAction::fields).toList())
+                        .with("slots", list.slots())
+                        .toString()
+                : table(list);
+    }
+
+    /** The master accepts any name, so that a request can be repeated. A person should hear of a mistyped one. */
+    private static void requireKnown(String name, QueueList list) {
+        if (list.queues().stream().noneMatch(queue -> queue.name().equals(name))) {
+            throw RondoException.user(
+                    "no-such-queue", "There is no queue " + name + ". bin/jobs queue lists those that are there.");
+        }
+    }
+
+    private static String table(QueueList list) {
+        String slots = "Slots of the cluster: " + list.slots() + ". Each person has a queue user.NAME.";
+        if (list.queues().isEmpty()) {
+            return "No queue has a rule or a job.\n" + slots;
+        }
+        StringBuilder text = new StringBuilder(
+                row("QUEUE", "SHARE", "LIMIT", "PRIORITY", "JOBS", "RUNNING", "WAITING", "SUBMITTERS"));
+        for (QueueInfo queue : list.queues()) {
+            QueueRule rule = queue.rule();
+            text.append(row(
+                    rule.name(),
+                    rule.share(),
+                    rule.limit() == QueueRule.NO_LIMIT ? "none" : rule.limit(),
+                    rule.priority(),
+                    queue.jobs(),
+                    queue.running(),
+                    queue.waiting(),
+                    String.join(",", rule.submitterList())));
+        }
+        return text + slots;
+    }
+
+    private static String row(Object... cells) {
+        return String.format(Locale.ROOT, "%-24s %5s %5s %8s %5s %7s %7s  %s", cells)
+                        .stripTrailing() + "\n";
+    }
+
+    private static JsonObject fields(QueueInfo queue) {
+        QueueRule rule = queue.rule();
+        return new JsonObject()
+                .with("queue", rule.name())
+                .with("share", rule.share())
+                .with("limit", rule.limit() == QueueRule.NO_LIMIT ? null : rule.limit())
+                .with("priority", rule.priority())
+                .with("submitters", rule.submitterList())
+                .with("jobs", queue.jobs())
+                .with("running", queue.running())
+                .with("waiting", queue.waiting());
+    }
+}

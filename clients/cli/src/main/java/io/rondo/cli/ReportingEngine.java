@@ -1,0 +1,104 @@
+package io.rondo.cli;
+
+import io.rondo.client.JobFailed;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.ForwardingEngine;
+import io.rondo.client.engine.TemporaryDirectory;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Shows the progress and the success of each job that {@code bin/submit} runs, and tells the shutdown hook of it. */
+final class ReportingEngine extends ForwardingEngine {
+    /** A job that has ended, without its temporary outputs. */
+    record Ended(JobStatus status, List<OutputTarget> outputs) {}
+
+    private record Running(ProgressDisplay display, List<OutputTarget> outputs) {}
+
+    private final JobShutdownHook hook;
+    private final boolean quiet;
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+    private final Set<String> temporary = ConcurrentHashMap.newKeySet();
+    private final List<Ended> ended = new ArrayList<>();
+
+    ReportingEngine(Engine engine, JobShutdownHook hook, boolean quiet) {
+        super(engine);
+        this.hook = hook;
+        this.quiet = quiet;
+    }
+
+    @Override
+    public TemporaryDirectory temporaryDirectory() {
+        TemporaryDirectory directory = super.temporaryDirectory();
+        temporary.add(parent(paths().uri(directory.output("any"))));
+        return directory;
+    }
+
+    private static String parent(String uri) {
+        return uri.substring(0, uri.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public PreparedJob prepare(JobRequest request) {
+        PreparedJob prepared = super.prepare(request);
+        List<OutputTarget> lasting = prepared.outputs().stream()
+                .filter(output -> !temporary.contains(parent(output.uri())))
+                .toList();
+        return new PreparedJob(prepared.outputs(), () -> {
+            String job = hook.start(prepared);
+            running.put(
+                    job,
+                    new Running(
+                            new ProgressDisplay(System.err, System.getenv("RONDO_TERMINAL") != null, quiet), lasting));
+            return job;
+        });
+    }
+
+    @Override
+    public JobStatus watch(String job, long known, long millis) {
+        JobStatus status = super.watch(job, known, millis);
+        show(status);
+        return status;
+    }
+
+    private synchronized void show(JobStatus status) {
+        Running job = running.get(status.job());
+        if (job == null) {
+            return;
+        }
+        job.display().show(status);
+        if (status.state().isFinal()) {
+            hook.ended(status.job());
+            job.display().end();
+            running.remove(status.job());
+            ended.add(new Ended(status, job.outputs()));
+            if (!quiet && status.state() == JobState.SUCCEEDED) {
+                System.err.println(JobReport.ending(status, job.outputs()));
+            }
+        }
+    }
+
+    /** In the order of their ends. */
+    synchronized List<Ended> ended() {
+        return List.copyOf(ended);
+    }
+
+    /** The end of the job that has failed. If there is none, throws the refusal that the client has wrapped. */
+    JobStatus endOf(JobFailed failure) {
+        if (failure.getCause() instanceof RuntimeException refusal) {
+            throw refusal;
+        }
+        return ended().stream()
+                .map(Ended::status)
+                .filter(status -> failure.job().equals(Optional.of(status.job())))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(failure.getMessage(), failure));
+    }
+}

@@ -1,0 +1,305 @@
+package io.rondo.cli;
+
+import io.rondo.api.Program;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.client.Job;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobOptions;
+import io.rondo.client.Rondo;
+import io.rondo.client.Workflow;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.EngineProvider;
+import io.rondo.command.Command;
+import io.rondo.command.ExitCode;
+import io.rondo.command.SettingOptions;
+import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.plan.Plans;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** {@code bin/submit}: runs a program on a cluster, or on a minicluster in this process. */
+public final class SubmitCommand extends Command {
+    private static final String EXAMPLES = "examples";
+    private static final String SPARK = "spark";
+
+    SubmitCommand() {
+        super(
+                "submit",
+                "JAR [MAIN-CLASS] [ARGS]",
+                "Runs a job program or a workflow. The word examples in place of JAR"
+                        + " stands for the examples. Without --cluster, and"
+                        + " without rondo.cluster in the settings, the job runs in this process.");
+    }
+
+    public static void main(String[] args) {
+        new SubmitCommand().start(args);
+    }
+
+    @Override
+    protected Options options() {
+        Options options = new Options();
+        options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
+        options.addOption(option(
+                "engine", "NAME", "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
+        options.addOption(option("master", "URL", "with --engine spark: Spark's master, as for spark-submit"));
+        options.addOption(Option.builder("D")
+                .hasArg()
+                .argName("key=value")
+                .desc("a setting: rondo.… for the engine, anything else for the job")
+                .build());
+        options.addOption(option("libjars", "JARS", "jars that the program needs, separated by commas"));
+        options.addOption(
+                option("files", "FILES", "files that tasks open with TaskContext.file(name), separated by commas"));
+        options.addOption(
+                option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
+        options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
+        options.addOption(option("quiet", null, "print nothing but errors"));
+
+        options.addOption(option(
+                "detach",
+                null,
+                "on a cluster: print the job's id and end while the job runs on; bin/jobs wait JOB shows its end"));
+        return options;
+    }
+
+    @Override
+    protected boolean stopAtFirstArgument() {
+        return true;
+    }
+
+    @Override
+    protected boolean printsResultOnly(CommandLine line) {
+        return line.hasOption("detach");
+    }
+
+    @Override
+    protected String more() {
+        return "\nThe examples:\n" + new ExamplePrograms().list()
+                + "\n\nExit codes: 0 succeeded, 1 the job failed, 2 bad arguments or input, 3 no cluster,"
+                + " 130 interrupted.";
+    }
+
+    @Override
+    protected ExitCode run(CommandLine line) throws Exception {
+        boolean spark = onSpark(line);
+        Arguments words = words(line.getArgList(), paths(line, "libjars"));
+        Map<String, String> engine = new HashMap<>();
+        Map<String, String> job = new HashMap<>();
+        divideSettings(line, engine, job);
+        if (line.hasOption("cluster")) {
+            engine.put("rondo.cluster", line.getOptionValue("cluster"));
+        }
+        if (line.hasOption("queue")) {
+            engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
+        }
+        if (SettingOptions.with(engine).has(SettingKey.CLUSTER)) {
+            Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
+        } else if (line.hasOption("detach")) {
+            throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
+        }
+        try (JobShutdownHook interruption = JobShutdownHook.guard(
+                        line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
+                URLClassLoader loader = LoadedProgram.classLoader(
+                        words.classPath(), Thread.currentThread().getContextClassLoader())) {
+            Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);
+            boolean workflow = Workflow.class.isAssignableFrom(type);
+            if (workflow) {
+                checkWorkflow(line, words);
+                interruption.runsWorkflow();
+            } else {
+                checkProgram(LoadedProgram.asProgram(type), line, words);
+            }
+            Engine opened = spark
+                    ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine))
+                    : open(SettingOptions.with(engine));
+            ReportingEngine reporting =
+                    new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
+            try (Rondo rondo = Rondo.on(reporting)) {
+                interruption.connected(opened, rondo::close);
+                Run run = new Run(line, words, job, reporting, interruption);
+                return workflow
+                        ? runWorkflow(rondo, type.asSubclass(Workflow.class), run)
+                        : runJob(rondo, LoadedProgram.asProgram(type), run);
+            }
+        }
+    }
+
+    /**
+     * Checks the options that choose the engine. The script has passed the master to Spark, which has started this
+     * command.
+     */
+    private static boolean onSpark(CommandLine line) {
+        String engine = line.getOptionValue("engine", "rondo");
+        boolean spark = engine.equals(SPARK);
+        if (!spark && !engine.equals("rondo")) {
+            throw new UsageException("--engine takes rondo or spark, not " + engine + ".", null);
+        }
+        if (spark && (line.hasOption("cluster") || line.hasOption("detach"))) {
+            throw new UsageException(
+                    "On Spark this process is the driver, so there is neither --cluster nor --detach."
+                            + " --master names Spark's cluster.",
+                    null);
+        }
+        if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
+            throw new UsageException(
+                    spark
+                            ? "Give --master once, and to spark-submit before the jar."
+                            : "--master needs --engine spark. Rondo's masters are named with --cluster.",
+                    null);
+        }
+        return spark;
+    }
+
+    private static Engine open(Settings settings) {
+        return settings.has(SettingKey.CLUSTER)
+                ? ClusterEngine.connect(settings)
+                : EngineProvider.embedded().start(settings);
+    }
+
+    private static void checkProgram(Class<? extends Program> program, CommandLine line, Arguments words) {
+        if (line.getArgList().get(0).equals(EXAMPLES)) { // none of them reads an argument later
+            Plans.defineWithAllArguments(Plans.program(program), words.arguments());
+        }
+    }
+
+    /** Which arguments a workflow ignores is known only when it has ended, so misplaced options are told by name. */
+    private void checkWorkflow(CommandLine line, Arguments words) {
+        if (line.hasOption("detach")) {
+            throw new UsageException(
+                    "A workflow runs in this process and ends with it, so it cannot have --detach.", null);
+        }
+        for (String word : words.arguments()) {
+            if (word.matches("-D(.+=.*)?")
+                    || (word.startsWith("--") && options().hasLongOption(word.replaceFirst("=.*", "")))) {
+                throw new UsageException(
+                        "Options of bin/submit stand before the program: bin/submit " + word + " …", null);
+            }
+        }
+    }
+
+    /** @param settings those of the program */
+    private record Run(
+            CommandLine line,
+            Arguments words,
+            Map<String, String> settings,
+            ReportingEngine engine,
+            JobShutdownHook interruption) {
+        String[] arguments() {
+            return words.arguments().toArray(new String[0]);
+        }
+
+        <T extends JobOptions<T>> T withOptions(JobOptions<T> plain) {
+            T all = plain.jars(words.classPath().toArray(new Path[0]))
+                    .files(paths(line, "files").toArray(new Path[0]));
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                all = all.setting(setting.getKey(), setting.getValue());
+            }
+            return line.hasOption("overwrite") ? all.overwrite() : all;
+        }
+    }
+
+    private ExitCode runJob(Rondo rondo, Class<? extends Program> program, Run run) throws InterruptedException {
+        boolean json = run.line().hasOption("json");
+        ExitCode exit = ExitCode.SUCCEEDED;
+        try {
+            Job job = run.withOptions(rondo.job(program, run.arguments())).submit();
+            if (run.line().hasOption("detach")) {
+                run.interruption().over();
+                print(json ? JobJson.submitted(job.id()) : job.id());
+                return exit;
+            }
+            job.await();
+        } catch (JobFailed e) {
+            exit = JobReport.exitCode(run.engine().endOf(e));
+            if (!json) {
+                System.err.println(e.getMessage());
+            }
+        }
+        if (json) {
+            ReportingEngine.Ended end = run.engine().ended().get(0);
+            print(JobJson.job(end.status(), end.outputs()));
+        }
+        return exit;
+    }
+
+    private ExitCode runWorkflow(Rondo rondo, Class<? extends Workflow> type, Run run) {
+        Workflow workflow = LoadedProgram.instantiate(type, run.words().classPath());
+        WorkflowEnd end = WorkflowEnd.run(workflow, run.withOptions(rondo), run.arguments(), run.engine());
+        run.interruption().over();
+        if (run.line().hasOption("json")) {
+            print(JobJson.workflow(type.getSimpleName(), end, run.engine().ended()));
+        } else if (!run.line().hasOption("quiet") || end.exit() != ExitCode.SUCCEEDED) {
+            System.err.println(end.text());
+        }
+        return end.exit();
+    }
+
+    private record Arguments(List<Path> classPath, String programClass, List<String> arguments) {}
+
+    private static Arguments words(List<String> words, List<Path> libraries) {
+        if (words.isEmpty()) {
+            throw new UsageException("Name a jar, or the word examples.", null);
+        }
+        if (words.get(0).equals(EXAMPLES)) {
+            ExamplePrograms examples = new ExamplePrograms();
+            if (words.size() == 1) {
+                throw new UsageException("Name an example. The examples are:\n" + examples.list(), null);
+            }
+            String programClass = examples.find(words.get(1)).programClass();
+            return new Arguments(libraries, programClass, words.subList(2, words.size()));
+        }
+        Path jar = Path.of(words.get(0));
+        List<Path> classPath = new ArrayList<>(List.of(jar));
+        classPath.addAll(libraries);
+        String named = LoadedProgram.mainClass(jar);
+        if (named != null) {
+            return new Arguments(classPath, named, words.subList(1, words.size()));
+        }
+        if (words.size() == 1) {
+            throw new UsageException(
+                    "The jar " + jar + " names no Main-Class in its manifest, so name the program's class after it.",
+                    null);
+        }
+        return new Arguments(classPath, words.get(1), words.subList(2, words.size()));
+    }
+
+    private static List<Path> paths(CommandLine line, String option) {
+        List<Path> paths = new ArrayList<>();
+        String value = line.getOptionValue(option, "");
+        for (String path : value.split(",")) {
+            if (!path.isBlank()) {
+                Path file = Path.of(path.strip());
+                JobPlanner.requireReadable(option, file);
+                paths.add(file);
+            }
+        }
+        return paths;
+    }
+
+    private static void divideSettings(CommandLine line, Map<String, String> engine, Map<String, String> job) {
+        String[] given = line.getOptionValues("D");
+        for (String setting : given == null ? new String[0] : given) {
+            int equals = setting.indexOf('=');
+            if (equals <= 0) {
+                throw new UsageException("-D takes key=value, not " + setting + ".", null);
+            }
+            String key = setting.substring(0, equals);
+            (key.startsWith("rondo.") ? engine : job).put(key, setting.substring(equals + 1));
+        }
+    }
+
+    private static void warnOfNoEffect(String key) {
+        System.err.println("-D " + key + " has no effect on a running cluster. Its daemons read it when they start;"
+                + " bin/settings daemons shows their values.");
+    }
+}

@@ -1,0 +1,72 @@
+package io.rondo.cli;
+
+import io.rondo.authority.Authority;
+import io.rondo.authority.Holder;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.rpc.RpcServices;
+import io.rondo.base.rpc.grpc.GrpcNetwork;
+import io.rondo.base.security.RevocationExchange;
+import io.rondo.base.security.Secrets;
+import io.rondo.command.ExitCode;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.ThreadCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs small jobs in this process and another on a cluster over TCP, so that a JVM that archives its loaded classes
+ * archives those that commands, daemons and tasks need first. Called by {@code bin/lib/launch.sh} after a build, not by
+ * people.
+ */
+final class TrainingRun {
+    private TrainingRun() {}
+
+    /** @param args the directory to work in */
+    public static void main(String[] args) throws GeneralSecurityException, IOException {
+        Path directory = Path.of(args[0]);
+        Path input = Files.writeString(directory.resolve("in"), "some words\n");
+        boolean succeeded =
+                submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
+        succeeded &= submit(
+                "-D", "rondo.cluster=", "examples", "join", input.toString(), input.toString(), directory + "/joined");
+        try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
+            String addresses = cluster.addresses();
+            succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");
+            succeeded &= new JobsCommand().execute(new String[] {"--cluster", addresses, "list"}) == ExitCode.SUCCEEDED;
+        }
+        shakeHands(directory.resolve("authority"));
+        System.exit((succeeded ? ExitCode.SUCCEEDED : ExitCode.FAILED).number());
+    }
+
+    private static boolean submit(String... words) {
+        String[] quietly = new String[words.length + 1];
+        quietly[0] = "--quiet";
+        System.arraycopy(words, 0, quietly, 1, words.length);
+        return new SubmitCommand().execute(quietly) == ExitCode.SUCCEEDED;
+    }
+
+    /** Loads the classes of TLS, which each task's process on a network needs. */
+    private static void shakeHands(Path directory) throws GeneralSecurityException, IOException {
+        Address loopback = new Address("127.0.0.1", 0);
+        Authority.create(directory);
+        try (Closer closer = new Closer()) {
+            Holder host = Holder.host(List.of(loopback.host()), Set.of(PeerRole.MASTER), false);
+            Secrets secrets =
+                    Secrets.load(closer.add(Authority.open(directory)).renew(host, Authority.DEFAULT_LIFETIME));
+            RpcNetwork network = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
+            RpcServices echo = new RpcServices()
+                    .on(RevocationExchange.EXCHANGE, (list, caller) -> CompletableFuture.completedFuture(list));
+            network.client(closer.add(network.serve(loopback, echo)).address())
+                    .await(RevocationExchange.EXCHANGE, new RevocationExchange.Revocations(""), Duration.ofMinutes(1));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.rondo.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The work of {@code bin/lib/launch.sh} before it starts a JVM. */
+@Timeout(60)
+class LaunchScriptTest {
+    private static final String UNLIMITED = "9223372036854771712";
+
+    @TempDir
+    Path directory;
+
+    private Process bash(String commands) throws IOException {
+        return new ProcessBuilder("bash", "-c", ". ../../bin/lib/launch.sh; " + commands, "bash", directory.toString())
+                .start();
+    }
+
+    private void write(String file, String text) throws IOException {
+        Path path = directory.resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, text + "\n");
+    }
+
+    private int heap() throws IOException, InterruptedException {
+        Process bash = bash("heap_megabytes \"$1\"");
+        String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, bash.waitFor());
+        return Integer.parseInt(output.strip());
+    }
+
+    @Test
+    void theHeapIsAQuarterOfTheMachine() throws Exception {
+        write("proc/meminfo", "MemTotal:        4194304 kB");
+        assertEquals(1024, heap());
+        write("proc/meminfo", "MemTotal:      419430400 kB");
+        assertEquals(2048, heap());
+    }
+
+    @Test
+    void theMemoryLimitOfControlGroupsVersion1IsUsed() throws Exception {
+        write("proc/meminfo", "MemTotal:       16777216 kB");
+        write("proc/self/cgroup", "5:cpu,cpuacct:/docker/1f\n4:memory:/docker/1f\n0::/");
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", UNLIMITED);
+        assertEquals(2048, heap());
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", "" + (2L << 30)); // the limit as a container sees it
+        assertEquals(512, heap());
+    }
+
+    @Test
+    void theLowestLimitOfAllParentGroupsIsUsedInVersion2() throws Exception {
+        write("proc/meminfo", "MemTotal:       16777216 kB");
+        write("proc/self/cgroup", "0::/machine/pod/task");
+        write("sys/fs/cgroup/machine/pod/task/memory.max", "max");
+        assertEquals(2048, heap());
+        write("sys/fs/cgroup/machine/memory.max", "" + (3L << 30));
+        assertEquals(768, heap());
+        write("sys/fs/cgroup/machine/pod/memory.max", "" + (400L << 20));
+        assertEquals(200, heap()); // half of it, since the JVM needs memory besides its heap
+    }
+
+    /** The lock is released when its holder is killed. */
+    @Test
+    void aCommandContinuesWhenTheBuildItWaitsForIsKilled() throws Exception {
+        String locked = "lock \"$1\"; echo locked; read -r _";
+        Process first = bash(locked);
+        assertEquals("locked", first.inputReader().readLine());
+        Process second = bash(locked);
+        try (BufferedReader told = second.errorReader()) {
+            assertEquals("Another command is building; waiting for it.", told.readLine());
+            first.destroyForcibly();
+            assertEquals("locked", second.inputReader().readLine());
+        } finally {
+            second.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aFailureIsADocumentWithJson() throws Exception {
+        ProcessBuilder submit = new ProcessBuilder("../../bin/submit", "--json");
+        submit.environment().put("JAVA_HOME", "/no\"\n\\where");
+        Process process = submit.start();
+        String document = process.inputReader().readLine();
+        assertEquals(2, process.waitFor());
+        assertTrue(document.startsWith("{\"state\":\"REFUSED\"") && document.contains("/no\\\" \\\\where"), document);
+    }
+}
