@@ -1,4 +1,4 @@
-package io.rondo.examples;
+package io.rondo.tests.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +14,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.ReducerCount;
+import io.rondo.examples.WordCount;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;

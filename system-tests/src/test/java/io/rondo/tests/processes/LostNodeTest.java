@@ -1,4 +1,4 @@
-package io.rondo.examples;
+package io.rondo.tests.processes;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.rondo.examples;
+package io.rondo.tests.processes;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;

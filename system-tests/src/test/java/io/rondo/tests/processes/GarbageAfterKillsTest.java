@@ -1,4 +1,4 @@
-package io.rondo.examples;
+package io.rondo.tests.processes;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,6 +27,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.ReducerCount;
+import io.rondo.examples.WordCount;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
