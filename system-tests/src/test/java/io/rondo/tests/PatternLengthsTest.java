@@ -45,7 +45,7 @@ class PatternLengthsTest {
         "SumParquetRows, 66"
     })
     void aPatternIsShort(String program, int limit) throws IOException {
-        assertAtMost(limit, "examples/jobs/src/test/java/io/rondo/examples/patterns/" + program);
+        assertAtMost(limit, "examples/jobs/src/main/java/io/rondo/examples/patterns/" + program);
     }
 
     @ParameterizedTest
