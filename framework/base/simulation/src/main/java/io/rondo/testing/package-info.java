@@ -1,2 +1,2 @@
-/** Test tools for all other modules and for authors of jobs, for whom {@link io.rondo.testing.driver} is enough. */
+/** Tools for the tests of Rondo itself. Authors of jobs use the drivers of {@code rondo-testing}. */
 package io.rondo.testing;
