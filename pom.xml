@@ -35,7 +35,6 @@
     <module>dfs/client</module>
     <module>dfs/node</module>
     <module>dfs/hadoop</module>
-    <module>dfs/client-jar</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
     <module>worker</module>
@@ -46,7 +45,6 @@
     <module>integrations/jdbc</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
-    <module>distribution</module>
     <module>system-tests</module>
   </modules>
 
@@ -565,22 +563,6 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- All checks that are on by default, as errors, but those that this code breaks on purpose. -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF -Xep:CanonicalDuration:OFF -Xep:ClassCanBeStatic:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:CollectionUndefinedEquality:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InputStreamSlowMultibyteRead:OFF -Xep:IterableAndIterator:OFF -Xep:JavaTimeDefaultTimeZone:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:ModifiedButNotUsed:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:ObjectToString:OFF -Xep:OperatorPrecedence:OFF -Xep:OverrideThrowableToString:OFF -Xep:RedundantControlFlow:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StreamToIterable:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:WaitNotInLoop:OFF</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -666,40 +648,63 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The shortest way to runnable jars: no tests, no formatting check, no enforcer, no Error Prone. -->
+      <!-- The shortest way to runnable jars: tests are not even compiled. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <enforcer.skip>true</enforcer.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- The linters: compiler warnings and Error Prone as errors, formatting, and the rules for dependencies. -->
+      <id>checks</id>
       <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
-                <proc>none</proc>
+                <showWarnings>true</showWarnings>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <!-- All checks that are on by default, as errors, but those that this code breaks on purpose. -->
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF -Xep:CanonicalDuration:OFF -Xep:ClassCanBeStatic:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:CollectionUndefinedEquality:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InputStreamSlowMultibyteRead:OFF -Xep:IterableAndIterator:OFF -Xep:JavaTimeDefaultTimeZone:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:ModifiedButNotUsed:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:ObjectToString:OFF -Xep:OperatorPrecedence:OFF -Xep:OverrideThrowableToString:OFF -Xep:RedundantControlFlow:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StreamToIterable:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:WaitNotInLoop:OFF</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The archive and the shaded jar for Hadoop, with their tests. -->
+      <id>release</id>
+      <modules>
+        <module>dfs/client-jar</module>
+        <module>distribution</module>
+      </modules>
     </profile>
     <profile>
       <!--
