@@ -199,7 +199,13 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideOutsideOfPackages(
-                        "java..", "io.rondo.api..", "io.rondo.client", "io.rondo.formats..", "io.rondo.examples.."));
+                        "java..",
+                        "javax.xml..",
+                        "org.xml.sax",
+                        "io.rondo.api..",
+                        "io.rondo.client",
+                        "io.rondo.formats..",
+                        "io.rondo.examples.."));
     }
 
     /** The factories of the API create the engine's formats, and views decode text. */
@@ -210,7 +216,10 @@ class ArchitectureTest {
                 .resideInAPackage("io.rondo.api..")
                 .should()
                 .dependOnClassesThat(engine().and(resideOutsideOfPackages(
-                        "io.rondo.plan.format", "io.rondo.plan.compress", "io.rondo.plan.bytes", "io.rondo.plan.spi"))));
+                        "io.rondo.plan.format",
+                        "io.rondo.plan.compress",
+                        "io.rondo.plan.bytes",
+                        "io.rondo.plan.spi"))));
     }
 
     @Test

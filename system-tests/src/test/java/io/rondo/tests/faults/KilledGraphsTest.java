@@ -77,8 +77,7 @@ class KilledGraphsTest {
     private static JobSubmission prepare(FaultCluster cluster, List<String> arguments, Map<String, String> settings) {
         try (LoadedProgram program = LoadedProgram.load(List.of(), RandomGraph.Job.class.getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
-                    .prepare(JobRequest.of(
-                            program, arguments, List.of(), settings, Settings.of(Map.of()), false));
+                    .prepare(JobRequest.of(program, arguments, List.of(), settings, Settings.of(Map.of()), false));
         }
     }
 }

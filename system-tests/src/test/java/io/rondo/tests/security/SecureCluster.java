@@ -219,8 +219,8 @@ final class SecureCluster implements AutoCloseable {
 
     /** Runs {@code bin/secrets}. */
     void secrets(String... arguments) throws Exception {
-        List<String> words = new ArrayList<>(
-                java(System.getProperty("java.class.path"), "io.rondo.cli.SecretsCommand"));
+        List<String> words =
+                new ArrayList<>(java(System.getProperty("java.class.path"), "io.rondo.cli.SecretsCommand"));
         words.addAll(List.of("--authority", daemons.authority().toString(), "--cluster", daemons.addresses()));
         words.addAll(List.of(arguments));
         run(words.toArray(String[]::new));

@@ -117,15 +117,15 @@ public final class StorageNode implements AutoCloseable {
                 .bind(access, tokenKeys)
                 .on(
                         ClusterProtocol.DESCRIBE,
-                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination, ClusterView::new)))
+                        (request, caller) -> CompletableFuture.supplyAsync(
+                                () -> ClusterDescription.of(coordination, ClusterView::new)))
                 .on(
                         ClusterProtocol.UPGRADE,
                         (upgrade, caller) -> access.asAdministrator(
                                 caller,
                                 "Upgrade",
                                 List.of(),
-                                () -> CompletableFuture.supplyAsync(
-                                        () -> upgrade(coordination, upgrade))))
+                                () -> CompletableFuture.supplyAsync(() -> upgrade(coordination, upgrade))))
                 .on(
                         StorageProtocol.CALL,
                         (request, caller) -> access.asAdministrator(
@@ -173,7 +173,9 @@ public final class StorageNode implements AutoCloseable {
                 this::end));
         TrashEmptier trash = parts.add(new TrashEmptier(
                 calls::call,
-                () -> ClusterDescription.of(coordination, ClusterView::new).namespaceLeader().equals(address.toString()),
+                () -> ClusterDescription.of(coordination, ClusterView::new)
+                        .namespaceLeader()
+                        .equals(address.toString()),
                 Clock.SYSTEM,
                 settings.trash()));
         monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader())));

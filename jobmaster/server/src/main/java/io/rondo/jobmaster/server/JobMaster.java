@@ -180,7 +180,8 @@ public final class JobMaster implements AutoCloseable {
                 .addTo(new RpcServices())
                 .on(
                         ClusterProtocol.DESCRIBE,
-                        (request, caller) -> CompletableFuture.supplyAsync(() -> ClusterDescription.of(coordination, ClusterView::new)))
+                        (request, caller) -> CompletableFuture.supplyAsync(
+                                () -> ClusterDescription.of(coordination, ClusterView::new)))
                 .on(ClientProtocol.SUBMIT, (request, caller) -> submit(request, caller))
                 .on(
                         ClientProtocol.WATCH,

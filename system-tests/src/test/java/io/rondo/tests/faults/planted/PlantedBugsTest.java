@@ -169,7 +169,7 @@ class PlantedBugsTest {
                     .caughtBy(FOREIGN_TEST + "onlyOneOfTwoJobsGetsTheOutput"),
             bug(
                             "An existing directory is overwritten when an output is published",
-                            "dfs/client",
+                            "framework/engine",
                             "io.rondo.engine.storage.LocalStorage")
                     .where(
                             "        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {\n            throw new FileAlreadyExistsException(target.toString());\n        }\n",
