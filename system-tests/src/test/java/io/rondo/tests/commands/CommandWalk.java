@@ -42,18 +42,21 @@ final class CommandWalk {
         return new Step(Integer.parseInt(words[0]), words[1], words[2], parts.subList(1, parts.size()));
     }
 
-    static void run(List<Step> steps, String cluster, Path directory) throws Exception {
+    /** Returns the document of each step. */
+    static Map<Step, JsonNode> run(List<Step> steps, String cluster, Path directory) throws Exception {
+        Map<Step, JsonNode> documents = new HashMap<>();
         Files.writeString(directory.resolve("text"), "\"süß\"");
         Map<String, String> variables = new HashMap<>(Map.of("DIR", directory.toString()));
         FileSystem.closeAll(); // Hadoop keeps file systems for the whole process
         try {
-            assertAll(steps.stream().map(step -> () -> run(step, cluster, variables)));
+            assertAll(steps.stream().map(step -> () -> documents.put(step, run(step, cluster, variables))));
         } finally {
             FileSystem.closeAll();
         }
+        return documents;
     }
 
-    private static void run(Step step, String cluster, Map<String, String> variables) throws Exception {
+    private static JsonNode run(Step step, String cluster, Map<String, String> variables) throws Exception {
         String line = step.command() + " --cluster " + cluster + " " + step.arguments();
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             line = line.replace("$" + variable.getKey(), variable.getValue());
@@ -69,5 +72,6 @@ final class CommandWalk {
                 variables.put(sides[1], found.asText());
             }
         }
+        return document;
     }
 }

@@ -3,11 +3,16 @@ package io.rondo.tests.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rondo.base.config.Settings;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
 import io.rondo.tests.commands.CommandWalk.Step;
+import io.rondo.tests.released.JsonFields;
+import io.rondo.tests.released.Listing;
+import io.rondo.tests.released.Promise;
+import io.rondo.tests.released.ReleasedList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +30,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Finds the commands in {@code bin/} and their actions in their help, so that a new one is tested or fails here. */
 class EveryCommandTest {
+    /** An option at the start of a line of a help, or in a line of usage; and its value. */
+    private static final Pattern OPTION =
+            Pattern.compile("(?m)(?:^ {1,5}|(?<=[\\w\\]] \\[|\\] ))(--[a-z][a-z-]*|-D)( <| [A-Z]+])?");
+
     @TempDir
     Path directory;
 
@@ -46,15 +55,34 @@ class EveryCommandTest {
     @MethodSource("commands")
     void eachActionOfTheHelpIsInTheWalk(String command) throws Exception {
         var help = Commands.run(0, command + " --help");
-        Set<String> missing = new TreeSet<>(
-                command.equals("fs")
-                        ? all("\\t\\[(-\\w+)", help.path("output").asText())
-                        : actions(help.path("arguments").asText()));
+        Set<String> missing = new TreeSet<>(actions(command, help));
         assertTrue(!missing.isEmpty()
                 || !Set.of("fs", "jobs", "ring", "secrets", "settings").contains(command));
         CommandWalk.steps()
                 .forEach(step -> missing.removeIf(action -> step.line().startsWith(command + " " + action + " ")));
         assertEquals(Set.of(), missing, "add them to walk.txt");
+    }
+
+    @Test
+    void releasedOptionsAndActionsStay() throws Exception {
+        Listing present = new Listing();
+        for (String command : commands()) {
+            JsonNode help = Commands.run(0, command + " --help");
+            String text = help.path("help").asText() + help.path("output").asText();
+            actions(command, help).forEach(action -> present.add(command, action));
+            OPTION.matcher(text)
+                    .results()
+                    .forEach(found -> present.add(command, found.group(1) + (found.group(2) == null ? "" : " VALUE")));
+            all("(?m)^  ([a-z-]+) +[A-Z]{2}", command.equals("submit") ? text : "")
+                    .forEach(example -> present.add(command, "examples " + example));
+        }
+        ReleasedList.named("commands.txt", Promise.PROGRAMS).check(present);
+    }
+
+    private static List<String> actions(String command, JsonNode help) {
+        return command.equals("fs")
+                ? all("\\t\\[(-\\w+)", help.path("output").asText())
+                : actions(help.path("arguments").asText());
     }
 
     /** From {@code list | queue [set NAME | load FILE]}: list, queue, queue set and queue load. */
@@ -80,10 +108,32 @@ class EveryCommandTest {
     }
 
     @Test
-    void eachActionPrintsOneDocumentAndHasItsExitCode() throws Exception {
+    void eachActionHasItsReleasedExitCodeAndFields() throws Exception {
+        Listing present = new Listing();
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
-            CommandWalk.run(CommandWalk.steps(), cluster.addresses(), directory);
+            CommandWalk.run(CommandWalk.steps(), cluster.addresses(), directory).forEach((step, document) -> {
+                if (step.exit() != 0) {
+                    present.add("exit code " + step.exit(), step.line().strip());
+                }
+                JsonFields.add(present, kindOf(step, document), document);
+            });
         }
+        ReleasedList.named("json.txt", Promise.PROGRAMS).check(present);
+    }
+
+    /** Refusals have one form, and so have the actions of {@code fs} that list no entries. */
+    private static String kindOf(Step step, JsonNode document) {
+        if (document.path("state").asText().equals("REFUSED")) {
+            return "a refusal";
+        }
+        String action = step.arguments().split(" ", 2)[0];
+        String form =
+                switch (step.command()) {
+                    case "fs" -> document.path("entries").isEmpty() ? "" : " " + action;
+                    case "submit" -> document.has("jobs") ? " of a workflow" : "";
+                    default -> " " + action;
+                };
+        return step.command() + form + (step.exit() == 0 ? "" : ", failed");
     }
 
     @Test

@@ -133,9 +133,11 @@ final class ApiSurface {
             String kind = type.isAnnotation()
                     ? "@interface"
                     : type.isInterface() ? "interface" : type.isEnum() ? "enum" : type.isRecord() ? "record" : "class";
-            state(
-                    !type.isRecord() || type.getTypeParameters().length > 0,
-                    "(" + kind + names.declaring(type.getTypeParameters()) + ")");
+            String parameters = names.declaring(type.getTypeParameters());
+            state(!type.isRecord() || !parameters.isEmpty(), "(" + kind + parameters + ")");
+            if (!type.isInterface()) {
+                listing.imply(heading, "(class" + parameters + ")");
+            }
             for (Class<?> owner : lineage(type)) {
                 Stream.concat(Stream.ofNullable(owner.getGenericSuperclass()), Stream.of(owner.getGenericInterfaces()))
                         .forEach(parent -> supertype(owner, parent));

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Headings, each with its lines. As text, the headings are sorted and their lines are indented. */
-final class Listing {
+public final class Listing {
     private static final String INDENT = "  ";
 
     private final Map<String, List<String>> sections = new TreeMap<>();
@@ -32,7 +32,7 @@ final class Listing {
         sections.computeIfAbsent(heading, absent -> new ArrayList<>());
     }
 
-    void add(String heading, String line) {
+    public void add(String heading, String line) {
         add(heading);
         if (!sections.get(heading).contains(line)) {
             sections.get(heading).add(line);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a release promises, and which differences between its list and the present code break that. */
-enum Promise {
+public enum Promise {
     /** Each released line still holds, and nothing was added that users would have to implement. */
     PROGRAMS("A program written against a release keeps working: add, but do not rename, change or remove.") {
         @Override

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A checked-in list of what was released. */
-record ReleasedList(Path file, Promise promise) {
+public record ReleasedList(Path file, Promise promise) {
     private static final String APPEND = "rondo.append-released";
 
-    static ReleasedList named(String name, Promise promise) {
+    public static ReleasedList named(String name, Promise promise) {
         return new ReleasedList(
                 TestSources.root().resolve("system-tests/src/test/resources/released/" + name), promise);
     }
@@ -24,7 +24,11 @@ record ReleasedList(Path file, Promise promise) {
                 + property + "=true";
     }
 
-    void check(Listing present) throws IOException {
+    Listing read() throws IOException {
+        return Listing.parse(Files.readString(file));
+    }
+
+    public void check(Listing present) throws IOException {
         check(present, Boolean.getBoolean(APPEND));
     }
 
@@ -34,7 +38,7 @@ record ReleasedList(Path file, Promise promise) {
      * @param append whether to add what is not listed, in place of failing. A break fails all the same.
      */
     void check(Listing present, boolean append) throws IOException {
-        Listing released = Listing.parse(Files.readString(file));
+        Listing released = read();
         List<String> breaks = promise.breaks(released, present);
         if (!breaks.isEmpty()) {
             fail(promise.text() + " The code differs from " + file + ":\n" + String.join("\n", breaks));
@@ -45,7 +49,7 @@ record ReleasedList(Path file, Promise promise) {
         }
         if (!append) {
             fail("This is new, and will be released with its commit:\n" + String.join("\n", additions) + "\nAdd it to "
-                    + file.getFileName() + " with: " + command("Released*", APPEND));
+                    + file.getFileName() + " with: " + command("Released*,EveryCommandTest", APPEND));
         }
         if (promise != Promise.DATA) {
             released.sortLines();

@@ -67,7 +67,7 @@ final class Quotas {
         long limit = quota < 0 ? MAX_TOTAL : Math.min(quota, MAX_TOTAL);
         if (more > 0 && (more > MAX_TOTAL || present + more > limit)) {
             throw RondoException.user(
-                    what + "-quota-exceeded",
+                    what.equals("name") ? ErrorCode.NAME_QUOTA_EXCEEDED : ErrorCode.SPACE_QUOTA_EXCEEDED,
                     "The directory " + tree.path(directory.number()) + " may hold " + limit
                             + (what.equals("name") ? " names" : " bytes, replicas included,")
                             + " and holds "
