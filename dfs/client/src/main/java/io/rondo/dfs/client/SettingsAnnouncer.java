@@ -52,7 +52,8 @@ public final class SettingsAnnouncer implements AutoCloseable {
         timer.scheduleWithFixedDelay(round, 2, INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
-    private static boolean uses(PeerRole role, SettingKey key) {
+    /** Whether daemons of this role read the setting. */
+    public static boolean uses(PeerRole role, SettingKey key) {
         return switch (key) {
             case CLUSTER -> role == PeerRole.WORKER || role == PeerRole.WEB;
             case ZOOKEEPER, SESSION -> role == PeerRole.MASTER || role == PeerRole.STORAGE;
