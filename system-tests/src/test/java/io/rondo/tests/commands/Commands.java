@@ -31,7 +31,7 @@ final class Commands {
 
     static List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(BIN)) {
-            return files.filter(Files::isExecutable)
+            return files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                     .map(file -> file.getFileName().toString())
                     .sorted()
                     .toList();
