@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +68,7 @@ class CommitKillsTest {
         }
         System.out.printf("%d killed, %d succeeded: %s%n", killed.get(), succeeded.get(), violations);
         if (FaultsPage.requested().isPresent()) {
-            FaultsPage.requested().get().put("kills", report());
+            report(FaultsPage.requested().get());
         }
         assertEquals(List.of(), violations);
     }
@@ -165,41 +166,21 @@ class CommitKillsTest {
         }
     }
 
-    private String report() throws IOException, InterruptedException {
-        StringBuilder text = new StringBuilder();
-        text.append(String.format(Locale.ROOT, """
-                ## Jobs killed at a random moment of their commit
-
-                For each job of Rondo, one fault point of its commit is chosen at random, and the daemon that reaches it is killed (the
-                daemons are threads of one JVM, each with connections of its own; half of the jobs write to the store, half to `file:`).
-                For Hadoop, the application master is killed before a random change of the file system between COMMIT_STARTED and
-                COMMIT_SUCCESS, and a second attempt does what MRAppMaster does then; ten tasks, local files. "Partial" counts the jobs
-                of which a reader saw some but not all files; "disagree" counts those whose recorded result differs from what lies at the
-                destination in the end.
-
-                Besides, of each of ours nothing may be left behind and nothing finished may have run again: %d violations.
-
-                | committer | jobs | succeeded | partial output seen | record and output disagree |
-                |---|---|---|---|---|
-                """, violations.size()));
-        text.append(String.format(
-                Locale.ROOT,
-                "| Rondo | %d (%d struck) | %d | %d | %d |%n",
-                jobs.get(),
-                killed.get(),
-                succeeded.get(),
-                partial.get(),
-                disagreeing.get()));
+    private void report(FaultsPage page) throws IOException, InterruptedException {
+        page.putRow(
+                "kills",
+                List.of(String.format(Locale.ROOT, "%,d kills", killed.get()), violations.size() + " violations"));
+        page.putRow(
+                "Rondo", cells(Stream.of(jobs, succeeded, partial, disagreeing).map(AtomicInteger::get)));
         for (String row : hadoop()) {
-            String[] cells = row.split("\\|");
-            text.append(String.format(
-                    "| Hadoop 3.4.2, %s | %s | %s | %s | %s |%n", cells[0], cells[1], cells[2], cells[3], cells[4]));
+            String[] parts = row.split("\\|");
+            page.putRow(
+                    "Hadoop 3.4.2, " + parts[0], cells(Stream.of(parts).skip(1).map(Integer::valueOf)));
         }
-        return text.append("\nSeed ")
-                .append(SEED)
-                .append(". ")
-                .append(FaultsPage.made())
-                .toString();
+    }
+
+    private static List<String> cells(Stream<Integer> counts) {
+        return counts.map(count -> String.format(Locale.ROOT, "%,d", count)).toList();
     }
 
     private static List<String> hadoop() throws IOException, InterruptedException {

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -59,10 +58,8 @@ class DatabaseKillsTest {
         } finally {
             threads.shutdownNow();
         }
-        Optional<FaultsPage> page = FaultsPage.requested();
-        if (page.isPresent()) {
-            page.get().put("xa-kills", report(rounds));
-        }
+        long passed = rounds.stream().filter(KillRounds.Round::right).count();
+        FaultsPage.publish("xa-kills", rounds.size() + " kills", passed + " passed", report(rounds));
         assertEquals(List.of(), rounds.stream().filter(round -> !round.right()).toList());
     }
 
@@ -86,23 +83,20 @@ class DatabaseKillsTest {
     }
 
     private static String report(List<KillRounds.Round> rounds) {
-        StringBuilder text = new StringBuilder(String.format(
-                Locale.ROOT,
-                """
-                ## Everything is killed while a job writes rows and files
+        StringBuilder text = new StringBuilder("""
+                # A cluster and its database killed during a job
 
-                **%d kills, %d right.** A job writes to the store, to `file:` and to two tables. One process holds ZooKeeper, a storage
-                node, a master and a worker with its tasks. It gets `kill -9`, and so do all processes of PostgreSQL, up to 10 ms after a
-                random one of the fault points between the job's submission and its end. Both then start again on their directories.
-                A quarter of the jobs are killed by their user when the database has prepared, if they get that far before the crash.
-                A kill is right if all four outputs are whole or all are absent when the job is reported over, as its state says, and no
-                hidden file, staging table or prepared transaction is left. The system's cache survives, so this is no loss of power.
+                A job writes to the store, to `file:` and to two PostgreSQL tables. One process runs ZooKeeper, a storage node, a
+                master and a worker with its tasks. It gets `kill -9` together with all PostgreSQL processes, up to 10 ms after a
+                random fault point, and both restart on their data directories. The page cache survives, so this is not a power
+                failure. A quarter of the jobs are also killed by their user once the database has prepared.
 
-                | what the kill left in the tables and on `file:` | kills | in the end all outputs | in the end none |
+                A round passes if all four outputs are complete or all are absent, in line with the job's final state, and no
+                hidden file, staging table or prepared transaction is left behind.
+
+                | State after the kill | Kills | Ended with all outputs | Ended with none |
                 |---|---|---|---|
-                """,
-                rounds.size(),
-                rounds.stream().filter(KillRounds.Round::right).count()));
+                """);
         Map<String, List<String>> ends = new TreeMap<>();
         rounds.forEach(round ->
                 ends.computeIfAbsent(round.found(), found -> new ArrayList<>()).add(round.end()));
@@ -113,6 +107,6 @@ class DatabaseKillsTest {
                 all.size(),
                 Collections.frequency(all, "SUCCEEDED"),
                 Collections.frequency(all, "KILLED"))));
-        return text + "\n" + FaultsPage.made();
+        return text.toString();
     }
 }

@@ -30,8 +30,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.base.fault.FaultPoint;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,10 +129,7 @@ class DatabaseMatrixTest {
                 .toList();
         try (FaultMatrix matrix = new FaultMatrix(directory, cases, Integer.getInteger("rondo.faults.clusters", 3))) {
             List<FaultRun.Result> results = matrix.results();
-            Optional<FaultsPage> page = FaultsPage.requested();
-            if (page.isPresent()) {
-                page.get().put("xa-matrix", report(results));
-            }
+            MatrixReport.publish("xa-matrix", results, report(results));
             assertEquals(
                     List.of(),
                     results.stream().filter(result -> !result.right()).toList());
@@ -142,20 +137,16 @@ class DatabaseMatrixTest {
     }
 
     private static String report(List<FaultRun.Result> results) {
-        StringBuilder text = new StringBuilder(String.format(
-                Locale.ROOT,
-                """
-                ## The crash points of a commit with a database
+        StringBuilder text = new StringBuilder("""
+                # Crash points of a commit with a database
 
-                **%d cases, %d right.** One job writes files to the store, files to `file:`, and rows to two tables of a real
-                PostgreSQL. Faults and checks are those of [the matrix](#the-matrix-of-crash-points). Besides, a reader must see both
-                tables filled or neither at every moment, and no prepared transaction or staging table may be left.
+                One job writes files to the store and to `file:`, and rows to two PostgreSQL tables. Faults and checks are those
+                of [the main matrix](matrix.md). In addition, a reader must always see both tables filled or both empty, and no
+                prepared transaction or staging table may be left behind.
 
-                | row | where it breaks | what must hold | killed | paused | reply lost |
+                | Row | Failure | Required outcome | Killed | Paused | Reply lost |
                 |---|---|---|---|---|---|
-                """,
-                results.size(),
-                results.stream().filter(FaultRun.Result::right).count()));
+                """);
         for (MatrixRow row : ROWS) {
             text.append("| ").append(String.join(" | ", row.id(), row.where(), row.outcome()));
             for (FaultCase.Fault fault : FaultCase.Fault.values()) {
@@ -163,6 +154,6 @@ class DatabaseMatrixTest {
             }
             text.append(" |\n");
         }
-        return text + "\n" + FaultsPage.made();
+        return text.toString();
     }
 }

@@ -85,11 +85,15 @@ class FailoverTest {
                 nothingFinishedRanAgain(jobs.show(job).attempts(), finished);
             }
         }
-        String report = report(times);
-        System.out.println(report);
-        if (FaultsPage.requested().isPresent()) {
-            FaultsPage.requested().get().put("failover", report);
-        }
+        long[] totals = times.stream().mapToLong(Times::assigned).sorted().toArray();
+        FaultsPage.publish(
+                "failover",
+                times.size() + " kills",
+                String.format(
+                        Locale.ROOT,
+                        "no finished task repeated; scheduling resumes after %,d ms (median)",
+                        totals[totals.length / 2]),
+                report(times));
     }
 
     private static Coordination witness(ProcessCluster cluster) {
@@ -179,22 +183,20 @@ class FailoverTest {
     }
 
     private static String report(List<Times> times) {
-        StringBuilder text = new StringBuilder();
-        text.append(String.format(
-                Locale.ROOT, """
-                ## The leading master is killed
+        StringBuilder text = new StringBuilder("""
+                # Failover of the master
 
-                `kill -9` of the leading master's process in a running job, %d times; sessions of 5 s; two masters, one storage node, two
-                workers and ZooKeeper, all on one machine of %d processors. **Finished tasks that ran again: 0** (asserted after each).
+                The leading master gets `kill -9` during a job. The cluster has two masters, one storage node, two workers and
+                ZooKeeper, with a session timeout of 5 s. After each kill the test asserts that no finished task ran again.
 
-                | from the kill, in ms | p50 | p99 | most |
+                | Phase, ms | p50 | p99 | Maximum |
                 |---|---|---|---|
-                """, times.size(), Runtime.getRuntime().availableProcessors()));
-        row(text, "until its session is over (detection)", times, Times::detected);
-        row(text, "then until another has the next epoch (election)", times, one -> one.elected() - one.detected());
-        row(text, "then until it answers (replay)", times, one -> one.answered() - one.elected());
-        row(text, "until the next task is assigned, in all", times, Times::assigned);
-        return text.append("\n").append(FaultsPage.made()).toString();
+                """);
+        row(text, "Detection: the session expires", times, Times::detected);
+        row(text, "Election: a successor has the next epoch", times, one -> one.elected() - one.detected());
+        row(text, "Replay: the successor serves requests", times, one -> one.answered() - one.elected());
+        row(text, "Total: the next task is assigned", times, Times::assigned);
+        return text.toString();
     }
 
     private static void row(StringBuilder text, String name, List<Times> times, ToLongFunction<Times> what) {

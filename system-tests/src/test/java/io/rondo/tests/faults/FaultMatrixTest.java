@@ -395,10 +395,7 @@ class FaultMatrixTest {
     @Tag("faults")
     void allCasesOfTheMatrixSucceed() throws Exception {
         List<Result> results = run(cases(), CLUSTERS);
-        String page = System.getProperty("rondo.faults.page", "");
-        if (!page.isEmpty()) {
-            new FaultsPage(Path.of(page)).put("matrix", MatrixReport.of(ROWS, results));
-        }
+        MatrixReport.publish("matrix", results, MatrixReport.of(ROWS, results));
         allRight(results);
     }
 

@@ -36,31 +36,23 @@ class JournalWritesTest {
             int few = run(cluster, FEW, "/few");
             int many = run(cluster, MANY, "/many");
             assertTrue(many < MANY, () -> many + " entries for " + MANY + " tasks");
-            String report = String.format(
-                    Locale.ROOT,
-                    """
-                    ## Writes to ZooKeeper
+            String report =
+                    String.format(Locale.ROOT, """
+                # Writes to ZooKeeper
 
-                    Transactions of both leaders' journals for one job whose tasks take no time, output in our store; the more tasks end
-                    at once, the more of them share an entry.
+                The transactions of both leaders' journals for one job with empty tasks and an output in the store. Tasks that
+                finish at about the same time share a journal entry.
 
-                    | map tasks | transactions | for each task |
-                    |---|---|---|
-                    | %d | %d | %.2f |
-                    | %d | %d | %.2f |
-
-                    %s""",
-                    FEW,
-                    few,
-                    few / (double) FEW,
-                    MANY,
-                    many,
-                    many / (double) MANY,
-                    FaultsPage.made());
-            System.out.println(report);
-            if (FaultsPage.requested().isPresent()) {
-                FaultsPage.requested().get().put("writes", report);
-            }
+                | Map tasks | Transactions | Per task |
+                |---|---|---|
+                | %d | %d | %.2f |
+                | %d | %d | %.2f |
+                """, FEW, few, few / (double) FEW, MANY, many, many / (double) MANY);
+            FaultsPage.publish(
+                    "writes",
+                    String.format(Locale.ROOT, "%,d tasks", MANY),
+                    String.format(Locale.ROOT, "%,d transactions", many),
+                    report);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.rondo.tests.faults;
 
 import io.rondo.tests.faults.FaultRun.Result;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,30 +9,32 @@ import java.util.Locale;
 final class MatrixReport {
     private MatrixReport() {}
 
-    static String of(List<MatrixRow> rows, List<Result> results) {
-        long right = results.stream().filter(Result::right).count();
-        long looks = results.stream().mapToLong(Result::looks).sum();
-        StringBuilder text = new StringBuilder();
-        text.append("## The matrix of crash points\n\n");
-        text.append(String.format(
-                Locale.ROOT,
-                "**%d cases, %d right.** A reader looked at the outputs %,d times meanwhile. %s.%n%n",
-                results.size(),
-                right,
-                looks,
-                LocalDate.now()));
-        text.append("""
-                A case is a place, a fault and where the job's outputs are (our store, `file:`, `hdfs:`, or one job with all three).
-                Killed: the daemon's thread ends at that place and its connections break; its successor is killed too, when it has recovered.
-                Paused: the daemon stops at that place until another has replaced it and has died while it recovered, and then goes on. Reply
-                lost: its request is carried out, but the reply does not arrive, twice in a row. Daemons are threads of one JVM, each with its own
-                connections, over a real ZooKeeper; the session of a dead daemon is ended at once. `KilledProcessesTest` kills whole processes.
-                A case is right only if the job ended as expected, its decision and its outputs agree, a reader saw each output whole or not at
-                all at every moment, no finished task ran again, and no hidden file, reservation or chunk is left.
+    /** Publishes the results of a matrix, with its row of the summary. */
+    static void publish(String experiment, List<Result> results, String report) {
+        long passed = results.stream().filter(Result::right).count();
+        FaultsPage.publish(experiment, results.size() + " cases", passed + " passed", report);
+    }
 
-                | row | where it breaks | what must hold | killed | paused | reply lost | shown by tests of their own |
+    static String of(List<MatrixRow> rows, List<Result> results) {
+        long looks = results.stream().mapToLong(Result::looks).sum();
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, """
+                # Crash points of the commit
+
+                A case combines a fault point, a fault and the location of the job's outputs (the store, `file:`, `hdfs:` or all
+                three). The daemons are threads of one JVM with their own connections, on a real ZooKeeper, which expires a dead
+                daemon's session at once. `KilledProcessesTest` covers whole processes.
+
+                - **Killed:** the daemon dies at the fault point. Its successor is killed too, right after recovery.
+                - **Paused:** the daemon stalls until a successor has taken over and died during recovery, and then resumes.
+                - **Reply lost:** the request is executed but its reply is dropped, twice in a row.
+
+                A case passes if the job ends as expected, its outputs match its decision, a concurrent reader never sees a
+                partial output, no finished task runs again, and no hidden file, reservation or chunk is left behind. The reader
+                checked the outputs %,d times.
+
+                | Row | Failure | Required outcome | Killed | Paused | Reply lost | Separate tests |
                 |---|---|---|---|---|---|---|
-                """);
+                """, looks));
         for (MatrixRow row : rows) {
             List<String> cells = new ArrayList<>(List.of(row.id(), row.where(), row.outcome()));
             for (FaultCase.Fault fault : FaultCase.Fault.values()) {
@@ -49,7 +50,7 @@ final class MatrixReport {
         }
         List<Result> wrong = results.stream().filter(result -> !result.right()).toList();
         if (!wrong.isEmpty()) {
-            text.append("\nNot right:\n\n");
+            text.append("\nFailed:\n\n");
             wrong.forEach(result -> text.append("- ")
                     .append(result.what())
                     .append(": ")

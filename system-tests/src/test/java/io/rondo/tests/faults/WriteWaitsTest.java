@@ -91,27 +91,27 @@ class WriteWaitsTest {
             String report = String.format(
                     Locale.ROOT,
                     """
-                    ## How long a write waits
+                # Write latency during snapshots and restarts
 
-                    %d writers make files of a few bytes, one after the other, in a store of %d nodes, all processes on one machine. The
-                    namespace has %,d directories before; its leader stores a snapshot after each 1,000 entries of its journal. Then the
-                    daemons are stopped and started one after the other, each when the one before it serves. **Writes that failed: 0.**
+                %d clients write files of a few bytes in a loop, to a store of %d nodes whose namespace holds %,d directories.
+                The namespace leader takes a snapshot every 1,000 journal entries. A rolling restart of the daemons follows.
+                The test fails if any write does.
 
-                    | meanwhile | writes | p50, ms | p99.9 | longest |
-                    |---|---|---|---|---|
-                    %s%s%s
-                    %s""",
+                | Phase | Writes | p50, ms | p99.9, ms | Maximum, ms |
+                |---|---|---|---|---|
+                %s%s%s""",
                     WRITERS,
                     NODES,
                     DIRECTORIES,
-                    steady.row(String.format(Locale.ROOT, "%.1f minutes of nothing else", STEADY_NANOS / 60e9)),
-                    nodes.row("storage nodes are restarted"),
-                    masters.row("masters are restarted"),
-                    FaultsPage.made());
-            System.out.println(report);
-            if (FaultsPage.requested().isPresent()) {
-                FaultsPage.requested().get().put("waits", report);
-            }
+                    steady.row(String.format(Locale.ROOT, "Steady state, %.1f minutes", STEADY_NANOS / 60e9)),
+                    nodes.row("Restart of the storage nodes"),
+                    masters.row("Restart of the masters"));
+            Waits all = Waits.of(List.of(steady.nanos(), nodes.nanos(), masters.nanos()));
+            FaultsPage.publish(
+                    "waits",
+                    String.format(Locale.ROOT, "%,d writes", all.nanos().length),
+                    String.format(Locale.ROOT, "none failed; the slowest took %,.0f ms", all.millis(1)),
+                    report);
         }
     }
 

@@ -5,13 +5,11 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Sums up the results of many histories. Thread-safe. */
 final class SimulationTotals {
     private static final double MILLIS_AN_HOUR = 3_600_000;
 
-    private final long begun = System.nanoTime();
     private final Map<InjectedFault.Kind, Integer> faults = new EnumMap<>(InjectedFault.Kind.class);
     private final Map<JobState, Integer> ends = new EnumMap<>(JobState.class);
     private final Map<Role, Integer> terms = new EnumMap<>(Role.class);
@@ -45,7 +43,7 @@ final class SimulationTotals {
     synchronized String sentence(int violations) {
         return String.format(
                 Locale.ROOT,
-                "%,d histories, %,d events, %,d messages, %,.0f simulated hours, %,d faults, %,d looks at outputs and files;"
+                "%,d histories, %,d events, %,d messages, %,.0f simulated hours, %,d faults, %,d checks of outputs and files;"
                         + " violations: %d",
                 histories,
                 events,
@@ -57,18 +55,21 @@ final class SimulationTotals {
     }
 
     synchronized String details() {
-        StringBuilder text = new StringBuilder();
-        text.append(String.format(
+        StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "Jobs ended as %s; jobmasters recovered %,d times, namespace leaders %,d times. After the last fault all jobs of a history had"
-                        + " ended within %.1f simulated seconds at most. %.0f seconds on %d processors.%n%n",
-                new TreeMap<>(ends),
+                """
+                Jobs: %,d succeeded, %,d failed, %,d killed. Masters recovered %,d times, namespace leaders %,d times.
+                All jobs finished within %.1f simulated seconds of the last fault.
+
+                | Fault | Count |
+                |---|---|
+                """,
+                ends.getOrDefault(JobState.SUCCEEDED, 0),
+                ends.getOrDefault(JobState.FAILED, 0),
+                ends.getOrDefault(JobState.KILLED, 0),
                 terms.getOrDefault(Role.JOBMASTER, 0),
                 terms.getOrDefault(Role.NAMESPACE, 0),
-                longestHealing / 1_000.0,
-                (System.nanoTime() - begun) / 1e9,
-                Runtime.getRuntime().availableProcessors()));
-        text.append("| fault | times |\n|---|---|\n");
+                longestHealing / 1_000.0));
         faults.forEach((kind, count) -> text.append(String.format(
                 Locale.ROOT,
                 "| %s | %,d |%n",

@@ -5,14 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.tests.faults.FaultsPage;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
@@ -50,7 +48,7 @@ class WholeSystemSimulationTest {
     }
 
     @Test
-    void noHistoryBreaksAPromise() throws IOException {
+    void noHistoryBreaksAPromise() {
         SimulationTotals totals = new SimulationTotals();
         ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
         LongStream seeds = ONLY != null ? LongStream.of(ONLY) : LongStream.rangeClosed(1, HISTORIES);
@@ -59,10 +57,8 @@ class WholeSystemSimulationTest {
                 play(seed, totals, violations);
             }
         });
-        System.out.println(totals.sentence(violations.size()));
-        System.out.println(totals.details());
+        publish(totals, violations.size());
         assertTrue(violations.isEmpty(), () -> String.join("\n", violations));
-        tell(totals);
     }
 
     private static void play(long seed, SimulationTotals totals, ConcurrentLinkedQueue<String> violations) {
@@ -84,24 +80,26 @@ class WholeSystemSimulationTest {
                         smallest.faults().stream().map(InjectedFault::toString).toList());
     }
 
-    private static void tell(SimulationTotals totals) throws IOException {
-        String page = System.getProperty("rondo.faults.page", "");
-        if (!page.isEmpty()) {
-            new FaultsPage(Path.of(page)).put("simulation", """
-                    ## Whole histories, simulated
+    private static void publish(SimulationTotals totals, int violations) {
+        String report = String.format(
+                Locale.ROOT, """
+                # Deterministic simulation of a cluster
 
-                    **%s.** %s.
+                A history runs two masters, three or four storage nodes, workers, clients with jobs, a file writer and a reader
+                that checks outputs and files throughout. It runs in virtual time and follows from a seed. Both cores, their loop
+                and journal, the chunk store, deletion and repair are the product's code. Coordination is the in-memory
+                implementation, which passes the same tests as ZooKeeper. Parts with threads or sockets are replaced by models.
 
-                    Two candidates for master, three or four storage nodes of which each is a candidate for namespace leader, workers, clients with jobs,
-                    a writer of files, and a reader who looks at outputs and files all the while, in simulated time and from a seed. The
-                    cores of master and namespace leader, their loop and journal, the chunk store, the carrying out of orders and repair are the
-                    product's own; the coordination service is the one in memory, which has to pass the same tests as ZooKeeper; parts with
-                    threads or sockets are replaced by models. For a minute, faults are injected as a plan says, and one message in %d is lost, doubled or late. Permanent data loss is
-                    limited to one node. Then all faults end, and every job has to end too.
+                Faults are injected for one minute, during which one message in %d is lost, duplicated or delayed. At most one
+                node loses its data for good. Then all faults end, and every job must finish.
 
-                    %s""".formatted(
-                            totals.sentence(0), LocalDate.now(), SimulatedCluster.UNRELIABLE, totals.details()));
-        }
+                %s.
+
+                %s""", SimulatedCluster.UNRELIABLE, totals.sentence(violations), totals.details());
+        int faults =
+                totals.faults().values().stream().mapToInt(Integer::intValue).sum();
+        String size = String.format(Locale.ROOT, "%,d histories, %,d faults", totals.histories(), faults);
+        FaultsPage.publish("simulation", size, violations + " violations", report);
     }
 
     @Test

@@ -73,11 +73,11 @@ class GrowthTest {
         return LeaderSize.HEAD + sizes.stream().map(LeaderSize::row).collect(Collectors.joining());
     }
 
-    private static void publish(String section, String report) throws IOException {
-        System.out.println(report);
-        if (FaultsPage.requested().isPresent()) {
-            FaultsPage.requested().get().put(section, report);
-        }
+    private void publish(String experiment, String size, String method) {
+        long peak = sizes.stream().mapToLong(LeaderSize::heap).max().orElseThrow();
+        long last = sizes.get(sizes.size() - 1).heap();
+        String result = String.format(Locale.ROOT, "heap peaks at %.1f MB, ends at %.1f MB", peak / 1e6, last / 1e6);
+        FaultsPage.publish(experiment, size, result, method + table());
     }
 
     @Test
@@ -86,15 +86,13 @@ class GrowthTest {
         syncs();
         smallJobs();
         oneLargeJob();
-        publish("growth", """
-                ## Growth: the leaders by themselves
+        publish("growth", String.format(Locale.ROOT, "%,d appends; a job of as many maps", TIMES), """
+                # Growth of the leaders' state
 
-                A leader's memory depends on the present files and jobs, not on past ones. This test drives the cores alone, so that a year's
-                work takes minutes: the namespace leader's for appends and syncs, the jobmaster's for jobs. After appends and syncs, most of the
-                snapshot is the last 20,000 replies, which are kept for repeated requests. Earlier versions kept each reply with the file's whole
-                list of chunks: after 4,300 appends the snapshot had 301 MB, and no leader could read more than 256 MB.
+                This experiment drives the cores directly, without I/O: the namespace leader's for appends and syncs, the
+                master's for jobs. After appends and syncs, most of the snapshot is the retry cache of 20,000 replies.
 
-                """ + table() + "\n" + FaultsPage.made());
+                """);
     }
 
     private void appends() throws IOException {
@@ -156,14 +154,14 @@ class GrowthTest {
                     cluster::size);
             repeat(TIMES_IN_CLUSTER, "small jobs", BYTES_OF_TWO_FILES, cluster::job, cluster::size);
         }
-        publish("growth-cluster", """
-                ## Growth: a whole cluster
+        publish("growth-cluster", String.format(Locale.ROOT, "%,d of each", TIMES_IN_CLUSTER), """
+                # Growth of a whole cluster
 
-                The same through ZooKeeper, sockets and files, with all daemons in one process. The heap is that of all daemons together. The last
-                column is the time from their start until both leaders answer. The last 20,000 replies take 1.3 MB of the snapshot. Small chunks
-                that were joined are kept for a day, for readers that have the file open, and take some 35 bytes for each sync. Each job leaves two
-                small files for some days: its submission, and its entry in the history.
+                All daemons run in one process, with ZooKeeper, sockets and files. The heap is their total, and recovery lasts
+                from their start until both leaders serve requests. The retry cache takes 1.3 MB of the snapshot. Small chunks
+                that were merged stay for a day, for readers that have the file open, at about 35 bytes per sync. Each job
+                leaves two small files for a few days: its submission and its history entry.
 
-                """ + table() + "\n" + FaultsPage.made());
+                """);
     }
 }

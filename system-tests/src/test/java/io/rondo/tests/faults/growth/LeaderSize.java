@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 record LeaderSize(String after, long heap, long snapshots, long recoveryNanos) {
     static final String HEAD = """
-            | after | heap | snapshot | a new leader has it in |
+            | After | Heap | Snapshot | Recovery |
             |---|---|---|---|
             """;
 

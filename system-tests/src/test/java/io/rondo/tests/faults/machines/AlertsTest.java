@@ -10,9 +10,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.text.Json;
-import io.rondo.benchmarks.SectionedPage;
 import io.rondo.tests.faults.FaultsPage;
-import io.rondo.tests.faults.TestSources;
 import io.rondo.tests.monitoring.Prometheus;
 import io.rondo.tests.security.Flood;
 import java.io.IOException;
@@ -23,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -54,6 +53,7 @@ class AlertsTest {
 
     private final SoakLedger ledger = new SoakLedger();
     private final StringBuilder rows = new StringBuilder();
+    private final LongSummaryStatistics secondsToFire = new LongSummaryStatistics();
     private final Set<String> unexpected = new TreeSet<>();
     private MachineRoom room;
     private Prometheus prometheus;
@@ -178,6 +178,7 @@ class AlertsTest {
                 String.format(Locale.ROOT, "| %s | %s | %d s | %d s |%n", what, alert, fired, secondsSince(mended));
         System.out.print(row);
         rows.append(row);
+        secondsToFire.accept(fired);
     }
 
     /** Waits until a query has a result, and notes each alert meanwhile but the expected one. */
@@ -297,22 +298,26 @@ class AlertsTest {
         String report = String.format(
                 Locale.ROOT,
                 """
-        | trouble | the only alert | fired after | all quiet, after the mending |
-        |---|---|---|---|
-        %s
-        Clients: %d, whose %d jobs ended as they must. All %d queries of the dashboard had data. Seed %d.
-        %s""",
+                # Alerts under real faults
+
+                Prometheus runs with the shipped configuration and rules. It scrapes three masters, three storage nodes, two
+                workers and three ZooKeeper servers, each with certificates and its own network namespace, while clients submit
+                jobs. The test fails if any other alert fires or is pending for 80 s, if an alert names the wrong daemon, or if a
+                live daemon misses a scrape. It needs root, `prometheus` and `libfaketime`.
+
+                | Fault | Alert | Fired after | Cleared after the repair |
+                |---|---|---|---|
+                %s
+                Clients: %d. All %d jobs ended as expected, and all %d dashboard queries returned data.
+                """,
                 rows,
                 CLIENTS,
                 ledger.submitted(),
-                Prometheus.dashboardQueries().size(),
-                SEED,
-                FaultsPage.made());
-        System.out.println(report);
-        if (FaultsPage.requested().isPresent()) {
-            Path page = TestSources.root().resolve("docs/monitoring.md");
-            String text = Files.readString(page);
-            new SectionedPage(page, text.substring(0, text.indexOf("\n<!-- "))).put("alerts", report);
-        }
+                Prometheus.dashboardQueries().size());
+        FaultsPage.publish(
+                "alerts",
+                secondsToFire.getCount() + " faults",
+                "only the right alert fires, within " + secondsToFire.getMax() + " s",
+                report);
     }
 }

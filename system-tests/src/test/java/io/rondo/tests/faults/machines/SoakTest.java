@@ -73,11 +73,16 @@ class SoakTest {
             for (SoakClient client : clients) {
                 client.checkPublishedOutputs();
             }
-            String report = report(room, chaos);
-            System.out.println(report);
-            if (FaultsPage.requested().isPresent()) {
-                FaultsPage.requested().get().put("soak", report);
-            }
+            FaultsPage.publish(
+                    "soak",
+                    String.format(Locale.ROOT, "%d minutes, %,d jobs", MINUTES, ledger.submitted()),
+                    String.format(
+                            Locale.ROOT,
+                            "%d lost, %d committed twice, %d otherwise wrong",
+                            ledger.lost(),
+                            ledger.committedTwice(),
+                            ledger.wrong().size() - ledger.lost() - ledger.committedTwice()),
+                    report(room, chaos));
         }
         assertEquals(List.of(), ledger.wrong());
         assertTrue(ledger.looks() > 0);
@@ -103,26 +108,22 @@ class SoakTest {
         text.append(String.format(
                 Locale.ROOT,
                 """
-                ## %d minutes of mixed jobs under random faults
+                # Mixed jobs under random faults
 
-                %d masters, %d storage nodes, %d workers and %d ZooKeeper servers as processes, %s; sessions of 4 s. %d clients submit
-                one job after the other, some submissions twice; outputs are looked at all the while (%d looks) and once more at the
-                end. What must come of a job is known from a run in one thread. **Lost: %d. Committed twice: %d. Otherwise wrong: %d.**
+                %d masters, %d storage nodes, %d workers and %d ZooKeeper servers run as processes, %s,
+                with a session timeout of 4 s. %d clients submit jobs back to back and send some submissions twice. Outputs are
+                compared with those of a single-threaded run, continuously (%,d checks) and again at the end.
 
-                | jobs | submitted | succeeded | failed as told | killed as told |
+                | Job | Submitted | Succeeded | Failed as intended | Killed as intended |
                 |---|---|---|---|---|
                 """,
-                MINUTES,
                 MachineRoom.MASTERS,
                 MachineRoom.NODES,
                 MachineRoom.WORKERS,
                 MachineRoom.ZOOKEEPERS,
-                room.hasNetworks() ? "each in a network namespace of its own" : "on one address",
+                room.hasNetworks() ? "each in its own network namespace" : "on one address",
                 CLIENTS,
-                ledger.looks(),
-                ledger.lost(),
-                ledger.committedTwice(),
-                ledger.wrong().size() - ledger.lost() - ledger.committedTwice()));
+                ledger.looks()));
         int[] sums = new int[4];
         ledger.rows().forEach((kind, row) -> {
             int[] numbers = {row.submitted, row.succeeded, row.failedAsTold, row.killedAsTold};
@@ -131,7 +132,7 @@ class SoakTest {
             }
             text.append(line(kind, numbers));
         });
-        text.append(line("in all", sums)).append("\n| what went wrong, one after the other | times |\n|---|---|\n");
+        text.append(line("total", sums)).append("\n| Fault | Count |\n|---|---|\n");
         chaos.faultCounts()
                 .forEach((what, times) -> text.append("| ")
                         .append(what)
@@ -140,17 +141,13 @@ class SoakTest {
                         .append(" |\n"));
         text.append("""
 
-                Daemons that were stopped and cut off as the others, and never killed; live heap after a collection in MiB, all
-                means of the first and of the last third of the time. A master that comes to lead takes more of both.
+                The daemons below were paused and partitioned like the others, but never killed. Figures are means over the first
+                and the last third of the run; the heap is in MiB after a collection. A master grows when it becomes the leader.
 
-                | daemon | heap, first | heap, last | descriptors, first | last | threads, first | last |
+                | Daemon | Heap, first | Heap, last | Descriptors, first | Descriptors, last | Threads, first | Threads, last |
                 |---|---|---|---|---|---|---|
                 """).append(metrics.rows());
-        return text.append("\nSeed ")
-                .append(SEED)
-                .append(". ")
-                .append(FaultsPage.made())
-                .toString();
+        return text.toString();
     }
 
     private static String line(String kind, int[] numbers) {

@@ -288,18 +288,16 @@ class PlantedBugsTest {
                     bug.testName().replace('#', '.'),
                     caught ? "caught" : "**escaped**"));
         }
-        if (FaultsPage.requested().isPresent()) {
-            FaultsPage.requested().get().put("planted", """
-                    ## Bugs planted to try the tests
+        long tried = rows.toString().lines().count();
+        FaultsPage.publish("planted", tried + " bugs", (tried - escaped.size()) + " caught", """
+                # Planted bugs
 
-                    **%d bugs, %d caught.** Each is an edit of one source file, compiled by itself and put before the product's
-                    classes for the one test that is to fail; the product has no switches for it. %s
+                Each bug is an edit of one source file. The edited file is compiled alone and put first on the class path of the
+                one test that must then fail, so the product needs no switches for it.
 
-                    | the mistake | where | the test that fails | |
-                    |---|---|---|---|
-                    %s""".formatted(
-                            BUGS.size(), BUGS.size() - escaped.size(), FaultsPage.made(), rows));
-        }
+                | Bug | Class | Test | Result |
+                |---|---|---|---|
+                """ + rows);
         assertEquals(List.of(), escaped);
     }
 }
