@@ -20,7 +20,7 @@ import org.apache.commons.cli.ParseException;
  * @param directory for inputs and results
  * @param scale factor for the sizes of inputs
  * @param only a prefix of the names of systems to run
- * @param page the page to update, if any
+ * @param pages the pages to update; a result goes to the first that has its section, or else to the last
  */
 record BenchmarkOptions(
         List<String> rows,
@@ -30,7 +30,7 @@ record BenchmarkOptions(
         Path directory,
         double scale,
         String only,
-        Optional<Path> page) {
+        List<Path> pages) {
     private static final Options OPTIONS = new Options()
             .addOption(null, "runs", true, "how often each system runs (3)")
             .addOption(null, "peer-runs", true, "how often Spark and Hadoop run, at most --runs (as often)")
@@ -38,11 +38,16 @@ record BenchmarkOptions(
             .addOption(null, "folder", true, "the directory for inputs and results (/var/tmp/rondo-benchmarks)")
             .addOption(null, "scale", true, "factor for the sizes of inputs (1)")
             .addOption(null, "only", true, "run only systems whose name starts with this, for example Rondo")
-            .addOption(null, "page", true, "the page to write (docs/benchmarks.md), or - for none")
+            .addOption(
+                    null,
+                    "page",
+                    true,
+                    "the page to write (docs/benchmarks.md or examples/benchmarks/results.md), or - for none")
             .addOption(null, "json", false, "print one line of JSON on standard output, and nothing else there");
 
     BenchmarkOptions {
         rows = List.copyOf(rows);
+        pages = List.copyOf(pages);
     }
 
     /** Parses the options. Throws IllegalArgumentException with the mistake and the valid options. */
@@ -68,8 +73,6 @@ record BenchmarkOptions(
         if (text.isPresent() && !Files.isRegularFile(text.get())) {
             throw new IllegalArgumentException("--text is " + text.get() + ", but there is no such file.");
         }
-        String page =
-                line.getOptionValue("page", root.resolve("docs/benchmarks.md").toString());
         return new BenchmarkOptions(
                 rows,
                 runs,
@@ -79,7 +82,15 @@ record BenchmarkOptions(
                         .toAbsolutePath(),
                 scale,
                 line.getOptionValue("only", ""),
-                page.equals("-") ? Optional.empty() : Optional.of(Path.of(page).toAbsolutePath()));
+                pages(line, root));
+    }
+
+    private static List<Path> pages(CommandLine line, Path root) {
+        if (!line.hasOption("page")) {
+            return List.of(root.resolve("docs/benchmarks.md"), root.resolve("examples/benchmarks/results.md"));
+        }
+        String page = line.getOptionValue("page");
+        return page.equals("-") ? List.of() : List.of(Path.of(page).toAbsolutePath());
     }
 
     private static boolean isCount(double value) {
@@ -125,6 +136,6 @@ record BenchmarkOptions(
                             row.contenders().stream().map(Contender::system).toList())
                     + ".");
         }
-        return new BenchmarkRow(row.name(), row.work(), row.aim(), row.ordered(), row.rounded(), left);
+        return new BenchmarkRow(row.name(), row.work(), row.ordered(), row.rounded(), left);
     }
 }

@@ -2,51 +2,53 @@ package io.rondo.benchmarks;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Writes the page with the results, which has a section for each row. */
+/** Writes the result of a row into its section of a page. The rest of the page is written by hand. */
 final class BenchmarkReport {
-    private static final String HEAD = """
-            # Benchmarks
+    /** The number of runs that the pages state for all sections. */
+    private static final String USUAL_RUNS = "3";
 
-            Whole commands, JVM start and end included, as `bin/benchmark` runs them: each system in turn, several times, on
-            one machine. "s" is the median of the wall clock with the least and the most; "ratio" is how many times longer than
-            the first system it took. Where a command measures several things itself there is a line for each, more is better, and "ratio" is
-            how many times the other system's figure the first one reaches. Memory is the largest sum over living processes, disk what was taken at most, results
-            included. Results are compared by the number of their lines and the sum of the lines' hashes, and where they are one
-            sequence, by order. Speed is never asserted in a test; repeat a row with `bin/benchmark NAME`.
-            """;
+    private final List<SectionedPage> pages;
 
-    private final SectionedPage page;
-
-    BenchmarkReport(Path file) {
-        this.page = new SectionedPage(file, HEAD);
+    BenchmarkReport(List<Path> files) {
+        this.pages = files.stream().map(SectionedPage::new).toList();
     }
 
+    /** Writes to the first page that has the row's section, or else to the last. */
     void put(RowResult result, String machine) throws IOException {
-        page.put(result.row().name(), section(result, machine));
+        String name = result.row().name();
+        for (int i = 0; i < pages.size(); i++) {
+            SectionedPage page = pages.get(i);
+            if (page.has(name) || i == pages.size() - 1) {
+                boolean stated = page.text().contains("Hardware: " + machine + ".");
+                page.put(name, section(result, stated ? Optional.empty() : Optional.of(machine)));
+                return;
+            }
+        }
     }
 
-    static String section(RowResult result, String machine) {
-        StringBuilder text = new StringBuilder();
-        text.append("## ").append(result.row().name()).append("\n\n");
-        text.append(result.row().work())
-                .append(" Aim: ")
-                .append(result.row().aim())
-                .append(".\n\n");
-        text.append(result.figures().isEmpty() ? times(result) : figures(result));
-        text.append("\nResults: ").append(result.same() ? "the same" : "NOT the same");
-        text.append(". Runs: ").append(runs(result));
-        text.append(". ").append(LocalDate.now()).append(", ").append(machine).append(".\n");
-        return text.toString();
+    /** @param machine present unless the page states it for all sections */
+    static String section(RowResult result, Optional<String> machine) {
+        List<String> notes = new ArrayList<>();
+        if (!result.same()) {
+            notes.add("**The results differ.**");
+        }
+        if (!runs(result).equals(USUAL_RUNS)) {
+            notes.add("Runs: " + runs(result) + ".");
+        }
+        machine.ifPresent(name -> notes.add("Measured on " + name + "."));
+        return result.row().work() + "\n\n" + (result.figures().isEmpty() ? times(result) : figures(result))
+                + (notes.isEmpty() ? "" : "\n" + String.join(" ", notes) + "\n");
     }
 
     private static String times(RowResult result) {
         StringBuilder text = new StringBuilder();
-        text.append("| system | s | ratio | processor s | memory | disk |\n|---|---|---|---|---|---|\n");
+        text.append("| System | Seconds | Ratio | CPU seconds | Memory | Disk |\n|---|---|---|---|---|---|\n");
         String first = result.row().contenders().get(0).system();
         for (String system : result.runs().keySet()) {
             double seconds = result.median(system, Measurement::wallSeconds);
@@ -69,8 +71,8 @@ final class BenchmarkReport {
     private static String figures(RowResult result) {
         List<String> systems = List.copyOf(result.runs().keySet());
         List<String> others = systems.subList(1, systems.size());
-        StringBuilder text = new StringBuilder("| figure | ").append(String.join(" | ", systems));
-        others.forEach(other -> text.append(" | ratio"));
+        StringBuilder text = new StringBuilder("| Operation | ").append(String.join(" | ", systems));
+        others.forEach(other -> text.append(" | Ratio"));
         text.append(" |\n|---|")
                 .append("---|".repeat(systems.size() + others.size()))
                 .append('\n');

@@ -5,14 +5,12 @@ import java.util.List;
 /**
  * Work that several systems do with the same result. The others are compared with the first contender.
  *
- * @param aim the goal for Rondo, in words
  * @param ordered whether the result is sorted over all parts, so that its order is compared too
  * @param rounded whether lines end with a positive number whose last digits depend on the order of additions
  */
-record BenchmarkRow(
-        String name, String work, String aim, boolean ordered, boolean rounded, List<Contender> contenders) {
-    BenchmarkRow(String name, String work, String aim, boolean ordered, List<Contender> contenders) {
-        this(name, work, aim, ordered, false, contenders);
+record BenchmarkRow(String name, String work, boolean ordered, boolean rounded, List<Contender> contenders) {
+    BenchmarkRow(String name, String work, boolean ordered, List<Contender> contenders) {
+        this(name, work, ordered, false, contenders);
     }
 
     BenchmarkRow {

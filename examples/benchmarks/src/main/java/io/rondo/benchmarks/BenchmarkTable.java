@@ -76,11 +76,15 @@ final class BenchmarkTable {
             case "workers" -> workers();
             case "wordcount" -> wordCount();
             case "wordcount-groups" -> groups();
-            case "sort" -> sort(name, 10_000_000, "at most 6 s, faster than GNU sort, a fifth of Spark's time", true);
-            case "sort-100m" -> sort(name, 100_000_000, "no longer than GNU sort, two passes over the disk", false);
+            case "sort" -> sort(name, 10_000_000, true);
+            case "sort-100m" -> sort(name, 100_000_000, false);
             case "secondarysort" ->
-                withSpark(name, "The latest reading of each station.", inputs.readings(scaled(GIGABYTE)));
-            case "invertedindex" -> withSpark(name, "The documents of each word.", inputs.documents(scaled(GIGABYTE)));
+                withSpark(
+                        name,
+                        "The latest reading of each station, by a secondary sort",
+                        inputs.readings(scaled(GIGABYTE)));
+            case "invertedindex" ->
+                withSpark(name, "The documents that contain each word", inputs.documents(scaled(GIGABYTE)));
             case "latest" -> latest();
             case "join", "join-reduce" -> join(name);
             case "pagerank" -> pageRank();
@@ -89,17 +93,8 @@ final class BenchmarkTable {
             case "skew-half" -> skew(name, true);
             case "skew-partition" -> skewedPartition(name);
             case "store" ->
-                store(
-                        name,
-                        "none",
-                        "without fsync of chunks on either side",
-                        "write 1.2, read 1.5, read at random 3, create, stat and list 1, rename and delete 0.5 times HDFS");
-            case "store-sync" ->
-                store(
-                        name,
-                        "seal",
-                        "with fsync of chunks before they are acknowledged, by HDFS as dfs.datanode.synconclose",
-                        "write as fast as HDFS");
+                store(name, "none", "Neither side syncs chunks to disk. Rondo syncs its journal, and HDFS does not.");
+            case "store-sync" -> store(name, "seal", "Both sides sync chunks and journals before they acknowledge.");
             default -> throw new IllegalArgumentException("There is no row " + name + ". The rows are " + NAMES + ".");
         };
     }
@@ -108,8 +103,7 @@ final class BenchmarkTable {
         Path input = inputs.text(1_000_000);
         return new BenchmarkRow(
                 "small",
-                "Word count of 1 MB, a cold command.",
-                "at most 1.0 s",
+                "Word count of 1 MB, from a cold start.",
                 false,
                 List.of(
                         systems.rondo("Rondo", "wordcount", input),
@@ -122,8 +116,7 @@ final class BenchmarkTable {
         Path input = inputs.text(1_000_000);
         return new BenchmarkRow(
                 "warm",
-                "Word count of 1 MB from a client that stays, on a cluster that has run it fifty times.",
-                "at most 0.1 s",
+                "Word count of 1 MB from a long-lived client, after fifty runs on the same cluster.",
                 false,
                 List.of(systems.rondoCluster(
                         "Rondo, live client", "threads", 1, 100, "WordCount", "put:" + input, "OUTPUT")));
@@ -133,9 +126,10 @@ final class BenchmarkTable {
         long tasks = scaled(40_000);
         return new BenchmarkRow(
                 "dispatch",
-                tasks
-                        + " empty tasks through a master and two workers, the slower of a cluster's second and third such job.",
-                "5,000 tasks a second, 8 s for 40,000",
+                String.format(
+                        Locale.ROOT,
+                        "%,d empty tasks on two workers; the slower of a cluster's second and third job.",
+                        tasks),
                 false,
                 List.of(systems.rondoCluster(
                         "Rondo, two workers", "threads", 2, 3, "Sleep", Long.toString(tasks), "0", "OUTPUT")));
@@ -146,8 +140,7 @@ final class BenchmarkTable {
         return new BenchmarkRow(
                 "workers",
                 "Word count of " + megabytes(input)
-                        + ", by a whole command and by two worker JVMs on data in the store with one replica.",
-                "two JVMs at most 1.2 times the embedded time",
+                        + ", embedded and on two worker JVMs that use the store with one replica.",
                 false,
                 List.of(
                         systems.rondo("Rondo", "wordcount", input),
@@ -159,8 +152,7 @@ final class BenchmarkTable {
         Path input = text();
         return new BenchmarkRow(
                 "wordcount",
-                "Word count of " + megabytes(input) + ", two reducers, parts that are sorted.",
-                "at most 12 s for 1.2 GB, 9 s with byte views; a fifth of Spark's time, a tenth of YARN's",
+                "Word count of " + megabytes(input) + " into two sorted parts.",
                 false,
                 List.of(
                         systems.rondo("Rondo", "wordcount", input),
@@ -175,7 +167,6 @@ final class BenchmarkTable {
         return new BenchmarkRow(
                 "wordcount-groups",
                 "Word count of " + megabytes(input) + " without a combiner.",
-                "at most 18 s for 1.2 GB, at most 2.5 GB of memory",
                 false,
                 List.of(
                         systems.rondo("Rondo", "wordcount-groups", input),
@@ -183,8 +174,7 @@ final class BenchmarkTable {
                         systems.hadoop("local", "wordcount-groups", input)));
     }
 
-    private BenchmarkRow sort(String name, long rows, String aim, boolean peers)
-            throws IOException, InterruptedException {
+    private BenchmarkRow sort(String name, long rows, boolean peers) throws IOException, InterruptedException {
         long scaled = scaled(rows);
         refuseFullDisk(4 * ROW * scaled);
         Path input = rows(scaled);
@@ -193,7 +183,10 @@ final class BenchmarkTable {
             all = Stream.concat(all, Stream.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
         }
         return new BenchmarkRow(
-                name, scaled + " rows of 100 bytes in total order, by sampling.", aim, true, all.toList());
+                name,
+                String.format(Locale.ROOT, "Total-order sort of %,d rows of 100 bytes.", scaled),
+                true,
+                all.toList());
     }
 
     private void refuseFullDisk(long bytes) {
@@ -228,8 +221,7 @@ final class BenchmarkTable {
     private BenchmarkRow withSpark(String name, String work, Path input) throws IOException {
         return new BenchmarkRow(
                 name,
-                work + " " + megabytes(input) + ".",
-                "a third of Spark's time",
+                work + "; " + megabytes(input) + " of input.",
                 false,
                 List.of(systems.rondo("Rondo", name, input), systems.spark(name, input)));
     }
@@ -240,8 +232,7 @@ final class BenchmarkTable {
         all.add(0, systems.rondo("Rondo", "latest", readings));
         return new BenchmarkRow(
                 "latest",
-                "The latest reading of each station, by a fold. " + megabytes(readings) + ".",
-                "at most twice the time of the faster SQL engine",
+                "The latest reading of each station, by a fold; " + megabytes(readings) + " of input.",
                 false,
                 all);
     }
@@ -256,15 +247,13 @@ final class BenchmarkTable {
             all.add(0, rondo);
             return new BenchmarkRow(
                     name,
-                    "Orders with their customers: " + megabytes(orders) + " and " + megabytes(known) + ".",
-                    "at most 1.3 times the time of the faster SQL engine",
+                    "Join of " + megabytes(orders) + " of orders with " + megabytes(known) + " of customers.",
                     false,
                     all);
         }
         return new BenchmarkRow(
                 name,
-                "Orders with their customers, joined by the reduces. " + megabytes(orders) + ".",
-                "a third of Spark's time",
+                "Reduce-side join of " + megabytes(orders) + " of orders with their customers.",
                 false,
                 List.of(rondo, systems.spark("join", known, orders)));
     }
@@ -275,7 +264,6 @@ final class BenchmarkTable {
         return new BenchmarkRow(
                 "pagerank",
                 String.format(Locale.ROOT, "PageRank, 10 iterations on %,d edges.", edges),
-                "a third of Spark's time",
                 false,
                 true,
                 List.of(
@@ -288,7 +276,6 @@ final class BenchmarkTable {
         return new BenchmarkRow(
                 "files",
                 "Word count of " + megabytes(one) + ", in one file and in 10,000.",
-                "10,000 files at most 1.5 times the time of one",
                 false,
                 List.of(
                         systems.rondo("Rondo, one file", "wordcount", one),
@@ -299,8 +286,7 @@ final class BenchmarkTable {
         Path input = inputs.keys(scaled(GIGABYTE), skewed);
         return new BenchmarkRow(
                 name,
-                "Counts of keys, " + (skewed ? "one of which holds half of all records." : "all about as frequent."),
-                skewed ? "at most 1.5 times the time of skew-even" : "none; skew-half is compared with it",
+                skewed ? "Count by key, where one key has half of all records." : "Count by key, with uniform keys.",
                 false,
                 List.of(systems.rondo("Rondo", "wordcount", input)));
     }
@@ -309,24 +295,17 @@ final class BenchmarkTable {
         Path input = inputs.manyKeys(scaled(GIGABYTE / 2));
         return new BenchmarkRow(
                 name,
-                "Counts of ten million keys, " + megabytes(input)
-                        + ", in four parts: even ones, and one of which has nine tenths of the keys.",
-                "at most 1.5 times the even time",
+                "Count by key, where one of four partitions has nine tenths of the keys, against an even spread.",
                 false,
                 List.of(
                         systems.rondoProgram("Rondo, even", SkewedCount.class, "even", input),
                         systems.rondoProgram("Rondo, nine tenths in one part", SkewedCount.class, "skewed", input)));
     }
 
-    private BenchmarkRow store(String name, String durability, String how, String aim) {
+    private BenchmarkRow store(String name, String durability, String how) {
         return new BenchmarkRow(
                 name,
-                "The store beside HDFS, both through Hadoop's FileSystem: two files of " + (long) (512 * scale)
-                        + " MiB in three replicas by two threads, small files by eight; servers and client in one JVM, "
-                        + how
-                        + ". Rondo forces its namespace's journal to disk before it answers in either row; HDFS's mini"
-                        + " cluster does so in store-sync alone, where it is told to.",
-                aim,
+                "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how,
                 false,
                 List.of(
                         systems.rondoStore("Rondo", durability, scale),

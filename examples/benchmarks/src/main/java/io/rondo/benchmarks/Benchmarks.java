@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** {@code bin/benchmark}: runs rows of the table, prints their results and adds them to docs/benchmarks.md. */
 public final class Benchmarks {
@@ -80,10 +81,8 @@ public final class Benchmarks {
                 same = false;
                 continue;
             }
-            System.out.println(BenchmarkReport.section(result, machine()));
-            if (options.page().isPresent()) {
-                new BenchmarkReport(options.page().get()).put(result, machine());
-            }
+            System.out.println("## " + name + "\n\n" + BenchmarkReport.section(result, Optional.of(machine())));
+            new BenchmarkReport(options.pages()).put(result, machine());
             rows.add(result.document());
             same &= result.same();
         }

@@ -3,46 +3,38 @@ package io.rondo.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/**
- * A Markdown file with a head and sections in the order of their names. Each section is between marks, so that one can
- * be replaced without the others.
- */
-public final class SectionedPage {
+/** A Markdown file in which one section can be replaced. A section runs from its heading to the next one. */
+final class SectionedPage {
     private final Path file;
-    private final String head;
 
-    /** @param head the text before the first section; ends with a line feed */
-    public SectionedPage(Path file, String head) {
+    SectionedPage(Path file) {
         this.file = file;
-        this.head = head;
     }
 
-    /** Adds a section or replaces the one of this name. */
-    public synchronized void put(String name, String text) throws IOException {
-        Map<String, String> sections = sections();
-        sections.put(name, text.stripTrailing() + "\n");
-        List<String> all = new ArrayList<>(List.of(head));
-        sections.forEach((section, content) -> all.add("<!-- " + section + " -->\n" + content));
+    /** The whole text; empty if the file does not exist. */
+    String text() throws IOException {
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    boolean has(String heading) throws IOException {
+        return section(heading).matcher(text()).find();
+    }
+
+    /** Replaces the text below a heading, or appends the section if the page lacks it. */
+    void put(String heading, String body) throws IOException {
+        String page = text();
+        Matcher old = section(heading).matcher(page);
+        String changed = old.find()
+                ? page.substring(0, old.start(1)) + "\n" + body.strip() + "\n\n" + page.substring(old.end(1))
+                : page.stripTrailing() + "\n\n## " + heading + "\n\n" + body;
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.writeString(file, String.join("\n", all));
+        Files.writeString(file, changed.strip() + "\n");
     }
 
-    private Map<String, String> sections() throws IOException {
-        Map<String, String> sections = new TreeMap<>();
-        if (Files.exists(file)) {
-            String[] parts = Files.readString(file).split("(?m)^<!-- ");
-            for (int i = 1; i < parts.length; i++) {
-                int end = parts[i].indexOf(" -->\n");
-                sections.put(
-                        parts[i].substring(0, end),
-                        parts[i].substring(end + " -->\n".length()).stripTrailing() + "\n");
-            }
-        }
-        return sections;
+    private static Pattern section(String heading) {
+        return Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "\n(.*?)(?=^#+ |\\z)");
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The options of the benchmark, and the messages for wrong ones. */
@@ -31,7 +30,9 @@ class BenchmarkOptionsTest {
                 2,
                 BenchmarkOptions.of(new String[] {"--runs", "2", "--peer-runs", "5"}, ROOT)
                         .peerRuns());
-        assertEquals(Optional.of(ROOT.resolve("docs/benchmarks.md")), options.page());
+        assertEquals(
+                List.of(ROOT.resolve("docs/benchmarks.md"), ROOT.resolve("examples/benchmarks/results.md")),
+                options.pages());
         assertFalse(options.rows().contains("sort-100m"), "it needs much disk space");
     }
 
@@ -52,7 +53,7 @@ class BenchmarkOptionsTest {
     void onlySystemsOfTheRowCanBeSelected() {
         Contender rondo = new Contender("Rondo", false, List.of("true"), Path.of("out"));
         Contender other = new Contender("Other", false, List.of("true"), Path.of("out"));
-        BenchmarkRow row = new BenchmarkRow("row", "Work.", "none", false, List.of(rondo, other));
+        BenchmarkRow row = new BenchmarkRow("row", "Work.", false, List.of(rondo, other));
         BenchmarkOptions one = BenchmarkOptions.of(new String[] {"--only", "Ron"}, ROOT);
         assertEquals(List.of(rondo), one.select(row).contenders());
         BenchmarkOptions none = BenchmarkOptions.of(new String[] {"--only", "Nobody"}, ROOT);

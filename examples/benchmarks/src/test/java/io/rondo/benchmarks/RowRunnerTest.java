@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,8 +28,7 @@ class RowRunnerTest {
     }
 
     private RowResult compare(boolean ordered, Contender... contenders) throws IOException, InterruptedException {
-        return new RowRunner(directory, 2, 1)
-                .run(new BenchmarkRow("row", "Work.", "none", ordered, List.of(contenders)));
+        return new RowRunner(directory, 2, 1).run(new BenchmarkRow("row", "Work.", ordered, List.of(contenders)));
     }
 
     @Test
@@ -72,17 +72,17 @@ class RowRunnerTest {
         RowResult result = compare(false, shell("quick", "echo a >OUT"), shell("slow-one", "echo a >OUT"));
         assertEquals(2, result.runs().get("quick").size());
         assertEquals(1, result.runs().get("slow-one").size());
-        String section = BenchmarkReport.section(result, "a machine");
+        String section = BenchmarkReport.section(result, Optional.empty());
         assertTrue(section.contains("Runs: 2; slow-one: 1."), section);
     }
 
     @Test
     void onlyTheMeasuredRowOfThePageIsReplaced() throws Exception {
         Path page = directory.resolve("docs/page.md");
-        BenchmarkReport report = new BenchmarkReport(page);
+        BenchmarkReport report = new BenchmarkReport(List.of(page));
         RowResult result = compare(false, shell("some", "echo a >OUT"));
-        BenchmarkRow other = new BenchmarkRow(
-                "other", "More work.", "none", false, result.row().contenders());
+        BenchmarkRow other =
+                new BenchmarkRow("other", "More work.", false, result.row().contenders());
         report.put(result, "a machine");
         report.put(new RowResult(other, result.runs(), true), "a machine");
         report.put(result, "another machine");
@@ -98,8 +98,8 @@ class RowRunnerTest {
                 false,
                 shell("quick", "echo a >OUT; echo 'figure 300.0 write, MB/s'; echo 'figure 8 stat, 1/s'"),
                 shell("slow", "echo a >OUT; echo 'figure 200.0 write, MB/s'; echo 'figure 16 stat, 1/s'"));
-        String section = BenchmarkReport.section(result, "a machine");
-        assertTrue(section.contains("| figure | quick | slow | ratio |"), section);
+        String section = BenchmarkReport.section(result, Optional.empty());
+        assertTrue(section.contains("| Operation | quick | slow | Ratio |"), section);
         assertTrue(section.contains("| write, MB/s | 300 (300–300) | 200 (200–200) | 1.50 |"), section);
         assertTrue(section.contains("| stat, 1/s | 8 (8–8) | 16 (16–16) | 0.50 |"), section);
     }
