@@ -194,11 +194,11 @@ class SecureClusterTest {
         }
     }
 
-    /** With {@code -Drondo.write-table=true} the page is written instead. */
+    /** With {@code -Drondo.write-table=true} reports/access.md is written instead. */
     @Test
     void eachCallerMayDoWhatTheDocumentsTableSays() throws Exception {
         String evesJob = startWaitingJob("eve");
-        Path page = Path.of("../docs/security.md");
+        Path page = Path.of("reports/access.md");
         try (AccessTable table = new AccessTable(cluster, startWaitingJob("ann"), evesJob)) {
             String text = Files.readString(page);
             String tried = text.substring(0, text.indexOf("| request |")) + table.tryAll();
