@@ -9,7 +9,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * A client whose {@link #close} returns when the session has ended. ZooKeeper's own also waits for a thread that sleeps
- * 100 ms after it has closed the socket, which was a seventh of the time of a small embedded job.
+ * 100 ms after it has closed the socket, which would noticeably delay a small embedded job.
  */
 @SuppressWarnings("try") // the inherited close throws InterruptedException
 final class QuicklyClosingZooKeeper extends ZooKeeper {

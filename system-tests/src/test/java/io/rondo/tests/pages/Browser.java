@@ -20,7 +20,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A headless Chromium, driven through chromedriver by the W3C's WebDriver protocol. */
+/**
+ * A headless Chromium, driven through chromedriver by the W3C's WebDriver protocol.
+ *
+ * <p>The tests need only a few commands, whereas Selenium or Playwright would add native programs for all platforms to
+ * the build.
+ */
 final class Browser implements AutoCloseable {
     static final String ENTER = "\uE007";
     private static final ObjectMapper JSON = new ObjectMapper();

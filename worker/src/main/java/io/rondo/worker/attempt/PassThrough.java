@@ -14,6 +14,8 @@ import java.util.Optional;
 /**
  * Passes records as views of their bytes where neither user code nor a format needs objects, so that none are created
  * only to be written again. The results are the same.
+ *
+ * <p>Views reuse the ordinary formats, so no format needs a second reader and writer for raw bytes.
  */
 final class PassThrough {
     private PassThrough() {}

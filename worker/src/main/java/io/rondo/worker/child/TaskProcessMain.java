@@ -10,6 +10,8 @@ import java.util.List;
 /**
  * The main class of a job's process. The first message from the worker names the job. When that pipe ends, the
  * worker is gone, and the process ends too.
+ *
+ * <p>Messages use descriptors 3 and 4, because a crashing JVM and child processes write to standard output.
  */
 public final class TaskProcessMain {
     /** Exit code if an attempt ran out of memory. */

@@ -12,14 +12,13 @@ import java.util.List;
  * <ul>
  *   <li>The young generation is bounded, since growing into untouched memory takes seconds.
  *   <li>A card of the collector is marked only if it is not marked yet. Otherwise two threads that mark neighbouring
- *       cards for each record compete for a cache line, which took up to a sixth of the time.
+ *       cards for each record compete for a cache line.
  *   <li>The optimising compiler starts ten times later than by default, since on two cores it competes with the first
- *       second of a job. A word count of 1 MB took 1.00 s instead of 1.07, one of 200 MB 3.9 s instead of 4.1, and one
- *       of 1.2 GB the same time.
+ *       second of a job.
  *   <li>The optimising compiler does not inline a method that already has more than 1,000 bytes of machine code. The
  *       steps of a task call each other in a row, and each would otherwise be inlined again into every earlier step.
  *   <li>The heap asks for huge pages where Linux gives them on request. They save page faults, and misses of the TLB
- *       in large hash tables: a broadcast join of 1 GB took 8.1 s instead of 9.8.
+ *       in large hash tables.
  * </ul>
  */
 final class JvmFlags {

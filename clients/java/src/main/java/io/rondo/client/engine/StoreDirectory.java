@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A temporary directory in a cluster's store. The master removes one that has not changed for a day, so its client
  * changes it regularly for as long as it lives.
+ *
+ * <p>It lies in the engine's directory, the only place where every user may write. A shorter expiry would hit clients
+ * on sleeping laptops.
  */
 final class StoreDirectory implements TemporaryDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(StoreDirectory.class);

@@ -9,7 +9,12 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.XAttrSetFlag;
 import org.apache.hadoop.fs.permission.AclEntry;
 
-/** A file system without access control lists and extended attributes. */
+/**
+ * A file system without access control lists and extended attributes.
+ *
+ * <p>It refuses them with an IOException, as HDFS does when they are disabled. Hadoop's default, an
+ * UnsupportedOperationException, makes the shell print a stack trace.
+ */
 abstract class FileSystemWithoutAcls extends FileSystem {
     /** Like HDFS when they are disabled. */
     private static IOException unsupported(String what) {

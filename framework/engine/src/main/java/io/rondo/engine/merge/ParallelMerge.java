@@ -18,7 +18,8 @@ import java.util.concurrent.Callable;
  * of {@link #sources} merges the results at the same time. The result is the same, since a fold is associative and the
  * order of segments is kept.
  *
- * <p>Without this, one thread would merge the partition while the other slots are idle.
+ * <p>Without this, one thread would merge the partition while the other slots are idle. Splitting it by key
+ * range instead would need two tasks to write one part file.
  */
 public final class ParallelMerge implements AutoCloseable {
     /** A partition is large if it has this many times the average data of a slot. */

@@ -28,8 +28,6 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
 
     /**
      * Smaller arenas are sorted within the cache and touch less fresh memory; the segments are merged once in any case.
-     * Sorting 10 million rows of 100 bytes took 11 s of processor time and 0.8 GB with 32 MiB, 9.7 s and 0.6 GB with 8,
-     * 8.6 s with 4.
      */
     private static final int MAX_SORT_ARENA = 4 << 20;
 

@@ -69,10 +69,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     /** Beyond so many bytes they get only half of its size, since their memory may be many times the estimate. */
     private static final int SMALL_OBJECTS = 4 << 20;
 
-    /**
-     * Table and keys of this size fit into a core's own cache, which had 2 MiB where this was measured. 34 million
-     * words on two threads took 109 ns a word with half as many slots, 102 with these and 107 with twice as many.
-     */
+    /** Table and keys of this size fit into a core's own cache of 2 MiB. */
     private static final int CACHED_SLOTS = 1 << 17;
     /** A table outgrows the cache only if it has folded fewer records than this for each key. */
     private static final int GOOD_FOLDING = 2;

@@ -14,6 +14,8 @@ import java.util.Optional;
 /**
  * Serves {@code /health} and {@code /health/live} to anybody, and {@code /metrics} to people with a certificate.
  * Without certificates it listens on loopback, and serves all of them to everybody there.
+ *
+ * <p>The Prometheus library's own server is not used, because it has no limits for unauthenticated connections.
  */
 public final class MonitoringServer implements AutoCloseable {
     private final Optional<Certificates> certificates;

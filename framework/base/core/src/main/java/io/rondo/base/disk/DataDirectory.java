@@ -25,6 +25,9 @@ import java.util.Set;
  * it contains only files that such a daemon wrote before marker files existed. Any other directory is refused and
  * left unchanged. An accepted directory gets a marker file, and other users lose access to it. A daemon deletes only
  * its own files, and never the directory itself, which may be a mount point.
+ *
+ * <p>No option overrides a refusal: moving the files is as quick, and such an option would end up in scripts. The
+ * marker is not synced, since the files identify the daemon if it is lost.
  */
 public final class DataDirectory implements AutoCloseable {
     /** The name of the lock file. */

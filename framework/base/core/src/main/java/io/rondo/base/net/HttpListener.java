@@ -50,6 +50,8 @@ import org.slf4j.LoggerFactory;
 /**
  * An HTTP server on Netty, with TLS if there are certificates. It answers one request on each connection, and ignores
  * bodies. Requests are read and admitted without a thread of their own, so strangers take none.
+ *
+ * <p>The JDK's HTTP server spends a thread on each handshake, so a few silent clients could block it.
  */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);

@@ -7,7 +7,12 @@ import io.rondo.plan.compress.BlockSource;
 import io.rondo.plan.compress.Compression;
 import java.io.IOException;
 
-/** The zstd format. Files with several frames can be split; files that are written here have several. */
+/**
+ * The zstd format. Files with several frames can be split; files that are written here have several.
+ *
+ * <p>It uses zstd-jni, the reference implementation, which reads windows of up to 128 MiB. The pure Java aircompressor
+ * stops at 8 MiB in the versions that run on Java 17.
+ */
 public final class Zstd implements Compression {
     @Override
     public String name() {

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 /**
  * Reads a slice of a CSV file. A slice cannot know whether it begins within quotes. But the first quoted line feed of a
  * file is met by a slice that began outside of them, and that one fails the job.
+ *
+ * <p>Line feeds in quoted fields must be enabled explicitly. Accepting them in files that happen to be one slice would
+ * let a job pass its tests and then fail on large inputs.
  */
 final class CsvRows<R> extends LineRows<R> {
     private static final String MULTILINE = "If fields contain line feeds, use CsvOptions.DEFAULT.withMultiline()";

@@ -13,7 +13,11 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.UUID;
 
-/** Converts between Java's values and the numbers and bytes that both Avro and Parquet store for them. */
+/**
+ * Converts between Java's values and the numbers and bytes that both Avro and Parquet store for them.
+ *
+ * <p>Times have microsecond precision, because Spark does not read nanoseconds and 64 bits of them end in 2262.
+ */
 public final class StoredValues {
     public static final long MILLIS_PER_SECOND = 1_000;
     public static final long MICROS_PER_SECOND = 1_000_000;

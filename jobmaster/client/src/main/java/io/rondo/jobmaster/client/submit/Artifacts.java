@@ -23,6 +23,8 @@ import java.util.UUID;
  * has its own
  * directory, so that old ones can be removed when no job needs them. A file that is used again on a later day is
  * uploaded again.
+ *
+ * <p>Renewing the timestamp of an earlier upload instead could need write access to another user's file.
  */
 public final class Artifacts {
     /** Earlier versions have one directory of this name for all days. */
