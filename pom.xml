@@ -20,6 +20,7 @@
 
   <!-- In the order of the house: each directory imports only what stands above it. -->
   <modules>
+    <module>framework/base/jqwik</module>
     <module>framework/api</module>
     <module>framework/base/core</module>
     <module>framework/base/authority</module>
@@ -52,6 +53,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- Of all random tests; the profile fresh-seeds lets each choose its own. -->
+    <rondo.seed>1</rondo.seed>
     <rondo.test.groups/>
     <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
@@ -211,6 +214,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-jqwik</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -498,11 +506,6 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -571,6 +574,9 @@
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
             <argLine>-Xmx1g ${rondo.test.jvm}</argLine>
+            <systemPropertyVariables>
+              <rondo.seed>${rondo.seed}</rondo.seed>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <classpathDependencyExcludes>org.slf4j:slf4j-reload4j</classpathDependencyExcludes>
             <!-- A test that hangs is to fail, with its name; a module whose JVM does not even end then is ended. -->
@@ -699,6 +705,12 @@
       </build>
     </profile>
     <profile>
+      <id>fresh-seeds</id>
+      <properties>
+        <rondo.seed/>
+      </properties>
+    </profile>
+    <profile>
       <!-- The archive and the shaded jar for Hadoop, with their tests. -->
       <id>release</id>
       <modules>
@@ -758,6 +770,7 @@
       <!-- Runs the tests tagged "process" (they start and kill JVMs), and only those. -->
       <id>processes</id>
       <properties>
+        <rondo.seed/>
         <rondo.test.groups>process</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.seconds>3600</rondo.test.seconds>
@@ -769,6 +782,7 @@
       <!-- Runs the long ones that docs/faults.md is made of, tagged "faults"; see .ci/faults. -->
       <id>faults</id>
       <properties>
+        <rondo.seed/>
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.jvm/>

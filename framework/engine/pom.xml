@@ -40,5 +40,10 @@
       <version>2.13.16</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -68,5 +68,10 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

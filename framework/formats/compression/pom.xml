@@ -32,5 +32,10 @@
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-jqwik</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

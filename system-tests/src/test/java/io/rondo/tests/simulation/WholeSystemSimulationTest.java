@@ -24,11 +24,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Simulates masters, namespace leaders, storage nodes, workers and clients in virtual time, with planned faults of the
  * network, disks, clocks and the coordination service. {@code -Drondo.histories=N} sets the number of histories. {@code
- * -Drondo.seed=N} repeats one, and reduces its faults if it fails.
+ * -Drondo.history=N} repeats one, and reduces its faults if it fails.
  */
 class WholeSystemSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 20);
-    private static final Long ONLY = Long.getLong("rondo.seed");
+    private static final Long ONLY = Long.getLong("rondo.history");
     private static final int ENOUGH = 3;
     private static final int MAX_SHRINKING_RUNS = 200;
     /** A planted mistake must be detected within this many histories. */
@@ -66,7 +66,7 @@ class WholeSystemSimulationTest {
         try {
             totals.add(world.run());
         } catch (AssertionError | RuntimeException e) {
-            violations.add("-Drondo.seed=" + seed + ": " + e + "\nand with the fewest faults: "
+            violations.add("-Drondo.history=" + seed + ": " + e + "\nand with the fewest faults: "
                     + shrunk(seed, Set.of(), world.plan()));
         }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Simulates the jobmaster on random graphs of stages, with crashes and pauses, with workers that are slow, cut off,
  * failing, drained or dying, with lost, repeated and late messages, and with store calls that run twice.
- * {@code -Drondo.seed=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
+ * {@code -Drondo.history=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
  */
 class JobCoreSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 250);
@@ -18,7 +18,7 @@ class JobCoreSimulationTest {
 
     @Test
     void noHistoryBreaksAnInvariant() {
-        Long only = Long.getLong("rondo.seed");
+        Long only = Long.getLong("rondo.history");
         if (only != null) {
             new SimWorld(only).run();
             return;
@@ -32,7 +32,7 @@ class JobCoreSimulationTest {
                     world.run();
                     totals.add(world);
                 } catch (AssertionError | RuntimeException e) {
-                    failures.add("-Drondo.seed=" + seed + ": " + e + " at "
+                    failures.add("-Drondo.history=" + seed + ": " + e + " at "
                             + List.of(e.getStackTrace()).subList(0, 1));
                 }
             }
