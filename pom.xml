@@ -56,7 +56,7 @@
     <!-- Of all random tests; the profile fresh-seeds lets each choose its own. -->
     <rondo.seed>1</rondo.seed>
     <rondo.test.groups/>
-    <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
+    <rondo.test.excludedGroups>process | faults | contract</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
@@ -711,8 +711,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- The archive and the shaded jar for Hadoop, with their tests. -->
+      <!-- The archive and the shaded jar for Hadoop with their tests, and Hadoop's suites, tagged "contract". -->
       <id>release</id>
+      <properties>
+        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
+      </properties>
       <modules>
         <module>dfs/client-jar</module>
         <module>distribution</module>

@@ -15,10 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs jobs with much more data than the JVM's heap can hold, so that they have to spill. */
+@Tag("process")
 class SmallHeapTest {
     private static final int ROWS = 500_000;
     private static final int ROW = 100;

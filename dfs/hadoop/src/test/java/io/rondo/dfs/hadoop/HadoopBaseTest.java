@@ -20,12 +20,14 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.security.UserGroupInformation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs Hadoop's older file system suites on Rondo's store; see {@link StoreContract} for running them on HDFS. */
 @ExtendWith(SuiteCounts.class)
+@Tag("contract")
 class HadoopBaseTest {
     private static FileSystem store() throws IOException {
         return StoreContract.of(new Configuration()).getTestFileSystem();

@@ -25,10 +25,12 @@ import org.apache.hadoop.fs.contract.AbstractContractStreamIOStatisticsTest;
 import org.apache.hadoop.fs.contract.AbstractContractUnbufferTest;
 import org.apache.hadoop.fs.contract.AbstractFSContract;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs Hadoop's contract tests on Rondo's store; see {@link StoreContract} for running them on HDFS. */
 @ExtendWith(SuiteCounts.class)
+@Tag("contract")
 class HadoopContractTest {
     @Nested
     class Append extends AbstractContractAppendTest {
