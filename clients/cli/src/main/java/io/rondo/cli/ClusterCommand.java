@@ -6,6 +6,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.client.engine.ClusterEngine;
+import io.rondo.command.Actions;
 import io.rondo.command.Command;
 import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.RemoteStore;
@@ -14,8 +15,8 @@ import org.apache.commons.cli.Options;
 
 /** A command for a running cluster. */
 abstract class ClusterCommand extends Command {
-    ClusterCommand(String name, String arguments, String purpose) {
-        super(name, arguments, purpose);
+    ClusterCommand(String name, Actions<?> actions, String purpose) {
+        super(name, actions, purpose);
     }
 
     @Override

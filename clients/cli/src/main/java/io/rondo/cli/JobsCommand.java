@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Json;
 import io.rondo.client.engine.ClusterEngine;
+import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -16,11 +17,12 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -28,26 +30,63 @@ import org.apache.commons.cli.Options;
 final class JobsCommand extends ClusterCommand {
 
     private static final long POLL_MILLIS = 500;
-    private static final Set<String> ALONE = Set.of("list", "workers");
-    private static final Set<String> WITH_NAME = Set.of("show", "why", "wait", "kill", "remove", "drain", "undrain");
-    private static final String ACTIONS = "list | show JOB | why JOB | logs JOB [ATTEMPT]"
-            + " | wait JOB | kill JOB | remove JOB | workers | drain WORKER | undrain WORKER | "
-            + QueueAction.USAGE;
+
+    private static final Actions<Handler> ACTIONS = new Actions<Handler>()
+            .plus("list", "lists the newest jobs", connected(JobsCommand::list))
+            .plus("show JOB", "shows a job's state, stages, counters and attempts", connected(JobsCommand::show))
+            .plus("why JOB", "says why a job took as long as it did, and what to change", connected(JobsCommand::why))
+            .plus("logs JOB [ATTEMPT]", "prints what the tasks have printed and logged", connected(JobsCommand::logs))
+            .plus("wait JOB", "waits for a job's end; has the exit codes of bin/submit", JobsCommand::await)
+            .plus("kill JOB", "kills a job", connected(JobsCommand::kill))
+            .plus(
+                    "remove JOB",
+                    "deletes an unreadable job, or gives up the sinks of a stuck one",
+                    connected(JobsCommand::remove))
+            .plus("workers", "lists the workers", connected(JobsCommand::workers))
+            .plus("drain WORKER", "lets a worker finish its tasks and hand over its map outputs", JobsCommand::drain)
+            .plus("undrain WORKER", "gives a worker tasks again", connected(JobsCommand::undrain))
+            .plus("queue", "lists the queues", queue(arguments -> QueueAction.list()))
+            .plus("queue list", "lists the queues", queue(arguments -> QueueAction.list()))
+            .plus(
+                    "queue set NAME [KEY=VALUE…]",
+                    "sets share=N, limit=N, priority=N and submitters=NAME,@GROUP",
+                    queue(QueueAction::set))
+            .plus(
+                    "queue remove NAME",
+                    "removes a queue's rule",
+                    queue(arguments -> QueueAction.remove(arguments.get(0))))
+            .plus(
+                    "queue load FILE",
+                    "replaces all rules with those of a file, one on each line",
+                    queue(arguments -> QueueAction.load(Path.of(arguments.get(0)))));
+
+    /** One use of an action: its options, and the words after its name. */
+    private record Request(CommandLine line, List<String> arguments) {
+        boolean json() {
+            return line.hasOption("json");
+        }
+
+        /** The job or worker that the action is about. */
+        String name() {
+            return arguments.get(0);
+        }
+    }
+
+    private interface Handler {
+        ExitCode run(JobsCommand command, Request request) throws InterruptedException;
+    }
+
+    /** An action that succeeds unless it throws. */
+    private interface Step {
+        void run(JobsCommand command, JobClient jobs, Request request) throws InterruptedException;
+    }
+
+    private interface Conversation {
+        ExitCode with(JobClient jobs) throws InterruptedException;
+    }
 
     JobsCommand() {
-        super(
-                "jobs",
-                ACTIONS,
-                "Lists, shows and kills jobs. wait blocks until a job is over and has the exit codes of bin/submit."
-                        + " why says why a job took as long as it did, and what to change."
-                        + " logs prints what the tasks have printed and logged; with --json, an object for each line."
-                        + " remove deletes a job that the master could not read,"
-                        + " or gives up the sinks that keep a job from ending."
-                        + " workers lists the workers. drain lets a worker"
-                        + " finish its tasks and hand over its map outputs,"
-                        + " so that it can be stopped; undrain gives it work again."
-                        + " queue lists the queues; administrators give them share=N, limit=N, priority=N and"
-                        + " submitters=NAME,@GROUP, or load all from a file with one on each line.");
+        super("jobs", ACTIONS, "Lists, shows and kills jobs, and manages workers and queues.");
     }
 
     public static void main(String[] args) {
@@ -67,80 +106,107 @@ final class JobsCommand extends ClusterCommand {
     }
 
     @Override
-    protected ExitCode run(CommandLine line) throws InterruptedException {
-        List<String> words = line.getArgList();
-        String verb = words.isEmpty() ? "" : words.get(0);
-        QueueAction queue = verb.equals("queue") ? new QueueAction(words.subList(1, words.size())) : null;
-        boolean known = ALONE.contains(verb) && words.size() == 1 || WITH_NAME.contains(verb) && words.size() == 2;
-        known |= verb.equals("logs") && (words.size() == 2 || words.size() == 3);
-        if (!known && queue == null) {
-            throw WrongAction.of(words, ACTIONS);
-        }
-        boolean json = line.hasOption("json");
-        try (JobShutdownHook hook = JobShutdownHook.guard(json ? this::print : document -> {}, interruption(words));
-                ClusterEngine connection = connect(line)) {
-            hook.connected(connection, connection::close);
-            JobClient jobs = connection.jobs();
-            switch (verb) {
-                case "list" -> {
-                    JobList list = ListAction.of(
-                                    line, number(line, "last", ListAction.DEFAULT_LIMIT, 1, ListAction.MAX_LIMIT))
-                            .find(jobs);
-                    print(
-                            json
-                                    ? JobJson.list(list, job -> outputs(jobs, job))
-                                    : JobReport.list(list, System.currentTimeMillis()));
-                }
-                case "show" -> {
-                    JobDetails details = jobs.show(words.get(1));
-                    print(json ? JobJson.details(details) : JobReport.details(details));
-                }
-                case "why" -> {
-                    JobProfile profile = jobs.profile(words.get(1));
-                    print(json ? WhyAction.json(profile) : WhyAction.text(profile));
-                }
-                case "wait" -> {
-                    return end(jobs.await(words.get(1), status -> {}), jobs, json);
-                }
-                case "kill" -> {
-                    jobs.kill(words.get(1), "It was killed with bin/jobs kill.");
-                    JobStatus end = jobs.await(words.get(1), status -> {});
-                    print(
-                            json
-                                    ? JobJson.job(end, outputs(jobs, end.job()))
-                                    : end.job()
-                                            + (end.state() == JobState.KILLED
-                                                    ? " "
-                                                    : " was not killed: it had already ")
-                                            + ProgressDisplay.word(end.state()) + ".");
-                }
-                case "logs" ->
-                    new LogsAction(jobs, words.subList(1, words.size()), json, results()).run(line.hasOption("follow"));
-                case "queue" -> print(queue.run(jobs, json));
-                case "remove" -> remove(connection, words.get(1));
-                case "workers" -> {
-                    List<WorkerInfo> workers = jobs.workers();
-                    print(json ? JobJson.workers(workers) : WorkerReport.list(workers));
-                }
-                case "drain" -> drain(connection, words.get(1));
-                default -> {
-                    jobs.drain(words.get(1), false);
-                    System.out.println(words.get(1) + " is given work again.");
-                }
-            }
-            if (json && Set.of("remove", "drain", "undrain").contains(verb)) {
-                print(Json.of(Map.of("done", verb + " " + words.get(1))));
-            }
-        }
-        return ExitCode.SUCCEEDED;
+    protected String more() {
+        return "\nWith --json, logs prints an object for each line. Only administrators change queues.";
     }
 
-    private static String interruption(List<String> words) {
-        return switch (words.get(0)) {
-            case "wait" -> "The wait was interrupted. " + words.get(1) + " goes on; bin/jobs kill ends it.";
-            case "drain" -> "The wait was interrupted. bin/jobs undrain gives " + words.get(1) + " work again.";
-            default -> "The command was interrupted.";
+    @Override
+    protected ExitCode run(CommandLine line) throws InterruptedException {
+        Actions.Call<Handler> call = ACTIONS.parse(line.getArgList());
+        return call.handler().run(this, new Request(line, call.arguments()));
+    }
+
+    /** @param interruption what to say after a signal */
+    private ExitCode talk(Request request, String interruption, Conversation conversation) throws InterruptedException {
+        try (JobShutdownHook hook = JobShutdownHook.guard(request.json() ? this::print : document -> {}, interruption);
+                ClusterEngine connection = connect(request.line())) {
+            hook.connected(connection, connection::close);
+            return conversation.with(connection.jobs());
+        }
+    }
+
+    private static Handler connected(Step step) {
+        return (command, request) -> command.talk(request, "The command was interrupted.", jobs -> {
+            step.run(command, jobs, request);
+            return ExitCode.SUCCEEDED;
+        });
+    }
+
+    /** The arguments are checked before the cluster is asked. */
+    private static Handler queue(Function<List<String>, QueueAction> parser) {
+        return (command, request) -> {
+            QueueAction action = parser.apply(request.arguments());
+            return connected((same, jobs, asked) -> command.print(action.run(jobs, request.json())))
+                    .run(command, request);
         };
+    }
+
+    private void list(JobClient jobs, Request request) {
+        int last = number(request.line(), "last", ListAction.DEFAULT_LIMIT, 1, ListAction.MAX_LIMIT);
+        JobList list = ListAction.of(request.line(), last).find(jobs);
+        print(
+                request.json()
+                        ? JobJson.list(list, job -> outputs(jobs, job))
+                        : JobReport.list(list, System.currentTimeMillis()));
+    }
+
+    private void show(JobClient jobs, Request request) {
+        JobDetails details = jobs.show(request.name());
+        print(request.json() ? JobJson.details(details) : JobReport.details(details));
+    }
+
+    private void why(JobClient jobs, Request request) {
+        JobProfile profile = jobs.profile(request.name());
+        print(request.json() ? WhyAction.json(profile) : WhyAction.text(profile));
+    }
+
+    private void logs(JobClient jobs, Request request) throws InterruptedException {
+        new LogsAction(jobs, request.arguments(), request.json(), results())
+                .run(request.line().hasOption("follow"));
+    }
+
+    private ExitCode await(Request request) throws InterruptedException {
+        return talk(
+                request,
+                "The wait was interrupted. " + request.name() + " goes on; bin/jobs kill ends it.",
+                jobs -> end(jobs.await(request.name(), status -> {}), jobs, request.json()));
+    }
+
+    private void kill(JobClient jobs, Request request) throws InterruptedException {
+        jobs.kill(request.name(), "It was killed with bin/jobs kill.");
+        JobStatus end = jobs.await(request.name(), status -> {});
+        String verb = end.state() == JobState.KILLED ? " " : " was not killed: it had already ";
+        print(
+                request.json()
+                        ? JobJson.job(end, outputs(jobs, end.job()))
+                        : end.job() + verb + ProgressDisplay.word(end.state()) + ".");
+    }
+
+    private void workers(JobClient jobs, Request request) {
+        List<WorkerInfo> workers = jobs.workers();
+        print(request.json() ? JobJson.workers(workers) : WorkerReport.list(workers));
+    }
+
+    private ExitCode drain(Request request) throws InterruptedException {
+        String interruption = "The wait was interrupted. bin/jobs undrain gives " + request.name() + " work again.";
+        return talk(request, interruption, jobs -> {
+            drainAndWait(jobs, request.name());
+            confirm(request);
+            return ExitCode.SUCCEEDED;
+        });
+    }
+
+    private void undrain(JobClient jobs, Request request) {
+        jobs.drain(request.name(), false);
+        System.out.println(request.name() + " is given work again.");
+        confirm(request);
+    }
+
+    /** Prints the document of an action that has no other result. */
+    private void confirm(Request request) {
+        if (request.json()) {
+            print(Json.of(Map.of("done", String.join(" ", request.line().getArgList()))));
+        }
     }
 
     /** Empty if the job has left the history since it was listed, or if this user may not see its details. */
@@ -164,11 +230,11 @@ final class JobsCommand extends ClusterCommand {
     /**
      * Drains a worker and waits until it can be stopped or is gone. Interrupting the wait does not cancel the order.
      */
-    private static void drain(ClusterEngine connection, String worker) throws InterruptedException {
-        connection.jobs().drain(worker, true);
+    private static void drainAndWait(JobClient jobs, String worker) throws InterruptedException {
+        jobs.drain(worker, true);
         String printed = "";
         while (true) {
-            Optional<WorkerInfo> now = connection.jobs().workers().stream()
+            Optional<WorkerInfo> now = jobs.workers().stream()
                     .filter(one -> one.worker().equals(worker))
                     .findFirst();
             String text = now.map(WorkerReport::drain).orElse(worker + " has gone.");
@@ -184,12 +250,13 @@ final class JobsCommand extends ClusterCommand {
     }
 
     /** Repeats the request until the job is gone, since a new master does not know of requests to the last one. */
-    private static void remove(ClusterEngine connection, String job) throws InterruptedException {
-        connection.jobs().remove(job);
+    private void remove(JobClient jobs, Request request) throws InterruptedException {
+        String job = request.name();
+        jobs.remove(job);
         try {
             while (true) {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-                connection.jobs().remove(job);
+                jobs.remove(job);
             }
         } catch (RondoException e) {
             if (!e.is(ErrorCode.NOT_SET_ASIDE)) {
@@ -197,5 +264,6 @@ final class JobsCommand extends ClusterCommand {
             }
         }
         System.out.println("What was left of " + job + " is removed or given up.");
+        confirm(request);
     }
 }

@@ -22,31 +22,29 @@ import java.util.Optional;
 
 /** {@code bin/jobs queue}: lists the queues, after a change if one is asked for. */
 final class QueueAction {
-    private static final String CHANGES = "set NAME [KEY=VALUE…] | remove NAME | load FILE";
-    static final String USAGE = "queue [" + CHANGES + "]";
-
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final Optional<ChangeQueues> change;
 
-    /** @param words those after {@code queue}; they are checked before the cluster is asked */
-    QueueAction(List<String> words) {
-        change = words.isEmpty() || words.equals(List.of("list"))
-                ? Optional.empty()
-                : Optional.of(change(words.get(0), words.subList(1, words.size())));
+    private QueueAction(Optional<ChangeQueues> change) {
+        this.change = change;
     }
 
-    private static ChangeQueues change(String verb, List<String> words) {
-        if (verb.equals("set") && !words.isEmpty()) {
-            return new ChangeQueues(List.of(QueueRule.parse(words)), List.of(), false);
-        }
-        if (verb.equals("remove") && words.size() == 1) {
-            return new ChangeQueues(List.of(), words, false);
-        }
-        if (verb.equals("load") && words.size() == 1) {
-            return new ChangeQueues(rules(Path.of(words.get(0))), List.of(), true);
-        }
-        throw WrongAction.of(List.of(verb), "list | " + CHANGES);
+    static QueueAction list() {
+        return new QueueAction(Optional.empty());
+    }
+
+    /** @param words the queue's name, and its values as {@code KEY=VALUE} */
+    static QueueAction set(List<String> words) {
+        return new QueueAction(Optional.of(new ChangeQueues(List.of(QueueRule.parse(words)), List.of(), false)));
+    }
+
+    static QueueAction remove(String name) {
+        return new QueueAction(Optional.of(new ChangeQueues(List.of(), List.of(name), false)));
+    }
+
+    static QueueAction load(Path file) {
+        return new QueueAction(Optional.of(new ChangeQueues(rules(file), List.of(), true)));
     }
 
     private static List<QueueRule> rules(Path file) {

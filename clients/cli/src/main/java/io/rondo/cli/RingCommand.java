@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
@@ -10,6 +11,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -18,39 +20,40 @@ final class RingCommand extends ClusterCommand {
     /** Long enough to find out that the namespace leader is frozen, and for another to take over. */
     private static final Duration FAILOVER = Duration.ofSeconds(30);
 
-    private static final String ACTIONS =
-            "status | drain NODE | add NODE | weight NODE NUMBER | remove NODE | balance |"
-                    + " fsck [PATH] | scrub | safemode [enter|leave] | quota PATH | snapshots"
-                    + " | orphans | sweep MINUTES | skipped [remove]"
-                    + " | upgrade [finalise] | export FILE | import FILE";
+    private static final Actions<Handler> ACTIONS = new Actions<Handler>()
+            .plus("status", "shows the nodes, and how evenly they hold slots and bytes", plain(NodeActions::status))
+            .plus("drain NODE", "moves all chunks away from a node", weigh(arguments -> 0))
+            .plus("add NODE", "gives a node its own weight again", weigh(arguments -> -1))
+            .plus("weight NODE NUMBER", "gives a node another weight", weigh(arguments -> number(arguments.get(1))))
+            .plus("remove NODE", "forgets a node that is lost, or drained and stopped", RingCommand::remove)
+            .plus("balance", "waits until every node has the chunks that it owns", RingCommand::balance)
+            .plus("fsck [PATH]", "looks for each replica of each chunk", RingCommand::fsck)
+            .plus("scrub", "makes all nodes verify their chunks", plain(NodeActions::scrub))
+            .plus("safemode", "tells whether the store refuses changes", plain(NamespaceActions::safeMode))
+            .plus("safemode enter", "makes the store refuse changes", safeMode(NamespaceRequest.Switch.ON))
+            .plus("safemode leave", "lets the store accept changes again", safeMode(NamespaceRequest.Switch.OFF))
+            .plus("quota PATH", "shows a directory's size and quota; --names and --bytes set it", RingCommand::quota)
+            .plus("snapshots", "lists the snapshots of bin/fs -createSnapshot", plain(NamespaceActions::snapshots))
+            .plus("orphans", "counts chunks that nothing refers to", plain(NamespaceActions::orphans))
+            .plus("sweep MINUTES", "deletes orphans older than this, as nodes do after a day", RingCommand::sweep)
+            .plus("skipped", "lists journal records that a leader could not apply", plain(NamespaceActions::skipped))
+            .plus(
+                    "skipped remove",
+                    "clears that list; chunks that the records refer to may be deleted then",
+                    plain(NamespaceActions::removeSkipped))
+            .plus("upgrade", "shows the cluster's feature level", plain(ring -> NodeActions.upgrade(ring, false)))
+            .plus(
+                    "upgrade finalise",
+                    "raises it when all daemons run the new version; the old one cannot start then",
+                    plain(ring -> NodeActions.upgrade(ring, true)))
+            .plus(
+                    "export FILE",
+                    "writes the namespace to a file and keeps its data until the next export",
+                    RingCommand::export)
+            .plus("import FILE", "restores an export after ZooKeeper's data was lost", RingCommand::restore);
 
     RingCommand() {
-        super("ring", ACTIONS, """
-                Shows the store's nodes and maintains the store.
-
-                  status               nodes, and how evenly slots and bytes are distributed
-                  drain NODE           moves all chunks away from a node
-                  add NODE             gives a node its own weight again
-                  weight NODE NUMBER   gives a node another weight
-                  remove NODE          removes a node from the list that is lost, or drained and stopped
-                  balance              waits until every node has the chunks that it owns
-                  fsck [PATH]          looks for each replica of each chunk
-                  scrub                makes all nodes verify their chunks
-                  safemode             tells whether the store refuses changes; enter and leave switch that
-                  quota PATH           shows a directory's size and quota; --names and --bytes set the quota
-                  snapshots            lists the snapshots that bin/fs -createSnapshot made
-                  orphans              counts chunks that nothing refers to
-                  sweep MINUTES        deletes orphans older than this; nodes do so by themselves after a day
-                  skipped              lists journal records that a new leader could not apply
-                  skipped remove       clears that list; chunks that the records refer to may be deleted then
-                  export FILE          writes the namespace to a file and keeps its data until the next export
-                  import FILE          restores an exported namespace after ZooKeeper's data was lost;
-                                       needs rondo.zookeeper and all secrets
-                  upgrade              shows the cluster's feature level
-                  upgrade finalise     raises it when all daemons run the new version; the old one cannot start then
-
-                status, fsck, orphans and skipped have exit code 1 if they find a problem, scrub and sweep if a
-                node does not answer, balance at its --timeout.""");
+        super("ring", ACTIONS, "Shows the store's nodes and maintains the store.");
     }
 
     public static void main(String[] args) {
@@ -61,21 +64,19 @@ final class RingCommand extends ClusterCommand {
     protected ExitCode run(CommandLine line) {
         try (JobShutdownHook hook = JobShutdownHook.guard(
                 line.hasOption("json") ? this::print : document -> {}, "The command was interrupted.")) {
-            Printout printout = act(line);
+            Actions.Call<Handler> call = ACTIONS.parse(line.getArgList());
+            Printout printout = call.handler().run(line, call.arguments());
             hook.over();
             return print(printout);
         }
     }
 
-    private static Printout act(CommandLine line) {
-        List<String> words = line.getArgList();
-        if (words.size() == 2 && words.get(0).equals("import")) {
-            return ImportAction.run(line, SettingOptions.with(SettingOptions.given(line)));
-        }
-        Action action = action(line);
-        try (RemoteStore remote = openStore(line)) {
-            return action.run(new Ring(remote, new NamespaceClient(remote.addresses(), remote.rpc(), FAILOVER)));
-        }
+    @Override
+    protected String more() {
+        return """
+
+                import needs rondo.zookeeper and all secrets. status, fsck, orphans and skipped have exit code 1 if
+                they find a problem, scrub and sweep if a node does not answer, balance at its --timeout.""";
     }
 
     @Override
@@ -95,72 +96,68 @@ final class RingCommand extends ClusterCommand {
         }
     }
 
+    /** Checks its arguments before it connects, so that a mistake is reported without a cluster too. */
+    private interface Handler {
+        Printout run(CommandLine line, List<String> arguments);
+    }
+
     interface Action {
         Printout run(Ring ring);
     }
 
-    private static Action action(CommandLine line) {
-        List<String> words = line.getArgList();
-        String name = words.isEmpty() ? "" : words.get(0);
-        return switch (name + " " + words.size()) {
-            case "status 1" -> NodeActions::status;
-            case "balance 1" -> {
-                Duration timeout = Duration.ofSeconds(number(line, "timeout", Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
-                yield ring -> NodeActions.balance(ring, timeout);
-            }
-            case "quota 2" -> QuotaAction.of(line);
-            case "scrub 1" -> NodeActions::scrub;
-            case "safemode 1" -> NamespaceActions::safeMode;
-            case "safemode 2" -> {
-                NamespaceRequest.Switch to = turn(words.get(1));
-                yield ring -> {
-                    ring.namespace().call(new NamespaceRequest.SafeMode(to));
-                    return NamespaceActions.safeMode(ring);
-                };
-            }
-            case "orphans 1" -> NamespaceActions::orphans;
-            case "sweep 2" -> {
-                Duration held = minutes(words.get(1));
-                yield ring -> NodeActions.sweep(ring, held);
-            }
-            case "skipped 1" -> NamespaceActions::skipped;
-            case "skipped 2" -> {
-                if (!words.get(1).equals("remove")) {
-                    throw new UsageException("Skipped records are listed or removed, not " + words.get(1) + ".", null);
-                }
-                yield NamespaceActions::removeSkipped;
-            }
-            case "upgrade 1" -> ring -> NodeActions.upgrade(ring, false);
-            case "upgrade 2" -> {
-                if (!words.get(1).equals("finalise")) {
-                    throw new UsageException("An upgrade is finalised, not " + words.get(1) + ".", null);
-                }
-                yield ring -> NodeActions.upgrade(ring, true);
-            }
-            case "export 2" -> {
-                Path file = Path.of(words.get(1));
-                yield ring -> NamespaceActions.export(ring, file);
-            }
-            case "snapshots 1" -> NamespaceActions::snapshots;
-            case "fsck 1" -> ring -> NamespaceActions.fsck(ring, "/");
-            case "fsck 2" -> ring -> NamespaceActions.fsck(ring, words.get(1));
-            case "drain 2" -> ring -> NodeActions.weigh(ring, words.get(1), 0);
-            case "add 2" -> ring -> NodeActions.weigh(ring, words.get(1), -1);
-            case "weight 3" -> {
-                double weight = number(words.get(2));
-                yield ring -> NodeActions.weigh(ring, words.get(1), weight);
-            }
-            case "remove 2" -> ring -> NodeActions.remove(ring, words.get(1));
-            default -> throw WrongAction.of(words, ACTIONS);
+    private static Printout onStore(CommandLine line, Action action) {
+        try (RemoteStore remote = openStore(line)) {
+            return action.run(new Ring(remote, new NamespaceClient(remote.addresses(), remote.rpc(), FAILOVER)));
+        }
+    }
+
+    private static Handler plain(Action action) {
+        return (line, arguments) -> onStore(line, action);
+    }
+
+    private static Handler weigh(ToDoubleFunction<List<String>> weightOf) {
+        return (line, arguments) -> {
+            double weight = weightOf.applyAsDouble(arguments);
+            return onStore(line, ring -> NodeActions.weigh(ring, arguments.get(0), weight));
         };
     }
 
-    private static NamespaceRequest.Switch turn(String word) {
-        return switch (word) {
-            case "enter" -> NamespaceRequest.Switch.ON;
-            case "leave" -> NamespaceRequest.Switch.OFF;
-            default -> throw new UsageException("Safe mode is entered or left, not " + word + ".", null);
-        };
+    private static Handler safeMode(NamespaceRequest.Switch to) {
+        return plain(ring -> {
+            ring.namespace().call(new NamespaceRequest.SafeMode(to));
+            return NamespaceActions.safeMode(ring);
+        });
+    }
+
+    private static Printout remove(CommandLine line, List<String> arguments) {
+        return onStore(line, ring -> NodeActions.remove(ring, arguments.get(0)));
+    }
+
+    private static Printout balance(CommandLine line, List<String> arguments) {
+        Duration timeout = Duration.ofSeconds(number(line, "timeout", Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
+        return onStore(line, ring -> NodeActions.balance(ring, timeout));
+    }
+
+    private static Printout fsck(CommandLine line, List<String> arguments) {
+        return onStore(line, ring -> NamespaceActions.fsck(ring, arguments.isEmpty() ? "/" : arguments.get(0)));
+    }
+
+    private static Printout quota(CommandLine line, List<String> arguments) {
+        return onStore(line, QuotaAction.of(line));
+    }
+
+    private static Printout sweep(CommandLine line, List<String> arguments) {
+        Duration held = minutes(arguments.get(0));
+        return onStore(line, ring -> NodeActions.sweep(ring, held));
+    }
+
+    private static Printout export(CommandLine line, List<String> arguments) {
+        Path file = Path.of(arguments.get(0));
+        return onStore(line, ring -> NamespaceActions.export(ring, file));
+    }
+
+    private static Printout restore(CommandLine line, List<String> arguments) {
+        return ImportAction.run(line, SettingOptions.with(SettingOptions.given(line)));
     }
 
     private static Duration minutes(String word) {

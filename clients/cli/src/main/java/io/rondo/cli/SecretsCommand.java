@@ -15,6 +15,7 @@ import io.rondo.base.security.Certificates;
 import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
+import io.rondo.command.Actions;
 import io.rondo.command.Command.UsageException;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.ExitCode;
@@ -48,11 +49,53 @@ final class SecretsCommand extends ClusterCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String ROW = "%-24s %-12s %-11s %s";
 
+    private static final Actions<Handler> ACTIONS = new Actions<Handler>()
+            .plus("init", "makes the authority of a cluster", (line, arguments) -> init(directory(line)))
+            .plus(
+                    "daemon HOST[,ALIAS…]",
+                    "makes the bundle for the daemons of a host",
+                    opened((authority, line, arguments) -> add(
+                            authority,
+                            host(arguments.get(0), line.getOptionValue("roles", DAEMON_ROLES)),
+                            lifetime(line))))
+            .plus(
+                    "user NAME",
+                    "makes the bundle for a user",
+                    opened((authority, line, arguments) ->
+                            add(authority, Holder.person(arguments.get(0)), lifetime(line))))
+            .plus(
+                    "list",
+                    "shows all bundles; exit code 1 if one expires within 30 days",
+                    opened((authority, line, arguments) -> list(authority)))
+            .plus(
+                    "renew [NAME]",
+                    "makes one bundle or all of them anew",
+                    opened((authority, line, arguments) ->
+                            renew(authority, namedOrAll(authority, arguments), lifetime(line))))
+            .plus(
+                    "revoke NAME",
+                    "revokes all certificates of a user or host, and tells the cluster",
+                    opened((authority, line, arguments) -> revoke(authority, arguments.get(0), cluster(line))))
+            .plus(
+                    "replace cluster",
+                    "takes the next of three steps that replace the cluster's authority",
+                    opened((authority, line, arguments) -> replace(authority, false, lifetime(line))))
+            .plus(
+                    "replace zookeeper",
+                    "takes the next of three steps that replace ZooKeeper's authority",
+                    opened((authority, line, arguments) -> replace(authority, true, lifetime(line))));
+
+    private interface Handler {
+        Printout run(CommandLine line, List<String> arguments) throws GeneralSecurityException, IOException;
+    }
+
+    private interface AuthorityHandler {
+        Printout run(Authority authority, CommandLine line, List<String> arguments)
+                throws GeneralSecurityException, IOException;
+    }
+
     SecretsCommand() {
-        super(
-                "secrets",
-                "init | daemon HOST | user NAME | list | renew [NAME] | revoke NAME | replace cluster|zookeeper",
-                "Makes the certificates of a cluster on several machines; see docs/security.md.");
+        super("secrets", ACTIONS, "Makes the certificates of a cluster on several machines; see docs/security.md.");
     }
 
     public static void main(String[] args) {
@@ -71,87 +114,57 @@ final class SecretsCommand extends ClusterCommand {
     }
 
     @Override
-    protected String more() {
-        return """
-
-                Actions:
-                  init                        makes the authority of a cluster
-                  daemon HOST[,ALIAS...]      makes the bundle for the daemons of a host
-                  user NAME                   makes the bundle for a person
-                  list                        shows all bundles; exit code 1 if one expires within 30 days
-                  renew [NAME]                makes one bundle or all of them anew
-                  revoke NAME                 revokes all certificates of a person or host, and tells the cluster
-                  replace cluster|zookeeper   takes the next of three steps that replace an authority
-                """;
-    }
-
-    @Override
     protected ExitCode run(CommandLine line) {
-        List<String> words = line.getArgList();
-        String action = words.isEmpty() ? "" : words.get(0);
-        boolean complete =
-                switch (action) {
-                    case "init", "list" -> words.size() == 1;
-                    case "daemon", "user", "revoke" -> words.size() == 2;
-                    case "replace" ->
-                        words.size() == 2 && List.of("cluster", ZOOKEEPER).contains(words.get(1));
-                    case "renew" -> words.size() <= 2;
-                    default -> false;
-                };
-        if (!complete) {
-            throw new UsageException(
-                    "Say init, daemon HOST, user NAME, list, renew [NAME], revoke NAME or replace cluster|zookeeper.",
-                    null);
-        }
-        if (line.hasOption("roles") && !action.equals("daemon")) {
+        Actions.Call<Handler> call = ACTIONS.parse(line.getArgList());
+        if (line.hasOption("roles") && !line.getArgList().get(0).equals("daemon")) {
             throw new UsageException("--roles goes with daemon only.", null);
         }
-        Path directory = line.hasOption("authority")
-                ? DaemonCommand.directory(line, "authority")
-                : Path.of(System.getProperty("user.home"), ".rondo", "authority");
         try {
-            if (action.equals("init")) {
-                Authority.create(directory);
-                return print(Printout.done(
-                        "The authority is in " + directory
-                                + ". Back it up, and keep it off the cluster's machines.\nNext: bin/secrets"
-                                + " daemon HOST for each machine, bin/secrets user NAME for each person.",
-                        new JsonObject().with("authority", directory.toString())));
-            }
-            try (Authority authority = Authority.open(directory)) {
-                return print(act(authority, line));
-            }
+            return print(call.handler().run(line, call.arguments()));
         } catch (GeneralSecurityException | IOException e) {
             throw new RondoException(
-                    ErrorKind.USER, "bad-authority", "The authority in " + directory + " cannot be used: " + e, e);
+                    ErrorKind.USER,
+                    "bad-authority",
+                    "The authority in " + directory(line) + " cannot be used: " + e,
+                    e);
         }
     }
 
-    private static Printout act(Authority authority, CommandLine line) throws GeneralSecurityException, IOException {
-        List<String> words = line.getArgList();
-        String name = words.get(words.size() - 1);
-        Duration lifetime =
-                Duration.ofDays(number(line, "days", (int) Authority.DEFAULT_LIFETIME.toDays(), 1, MAX_DAYS));
-        return switch (words.get(0)) {
-            case "daemon" -> add(authority, host(name, line.getOptionValue("roles", DAEMON_ROLES)), lifetime);
-            case "user" -> add(authority, Holder.person(name), lifetime);
-            case "renew" ->
-                renew(
-                        authority,
-                        words.size() == 2
-                                ? List.of(authority.holder(name))
-                                : holders(authority).toList(),
-                        lifetime);
-            case "revoke" ->
-                revoke(
-                        authority,
-                        name,
-                        line.getOptionValue(
-                                "cluster",
-                                SettingOptions.with(SettingOptions.given(line)).text(SettingKey.CLUSTER)));
-            case "replace" -> replace(authority, name.equals(ZOOKEEPER), lifetime);
-            default -> list(authority);
+    private static Handler opened(AuthorityHandler handler) {
+        return (line, arguments) -> {
+            try (Authority authority = Authority.open(directory(line))) {
+                return handler.run(authority, line, arguments);
+            }
         };
+    }
+
+    private static Path directory(CommandLine line) {
+        return line.hasOption("authority")
+                ? DaemonCommand.directory(line, "authority")
+                : Path.of(System.getProperty("user.home"), ".rondo", "authority");
+    }
+
+    private static Duration lifetime(CommandLine line) {
+        return Duration.ofDays(number(line, "days", (int) Authority.DEFAULT_LIFETIME.toDays(), 1, MAX_DAYS));
+    }
+
+    private static String cluster(CommandLine line) {
+        return line.getOptionValue(
+                "cluster", SettingOptions.with(SettingOptions.given(line)).text(SettingKey.CLUSTER));
+    }
+
+    private static Printout init(Path directory) throws GeneralSecurityException, IOException {
+        Authority.create(directory);
+        return Printout.done(
+                "The authority is in " + directory
+                        + ". Back it up, and keep it off the cluster's machines.\nNext: bin/secrets"
+                        + " daemon HOST for each machine, bin/secrets user NAME for each person.",
+                new JsonObject().with("authority", directory.toString()));
+    }
+
+    private static List<Holder> namedOrAll(Authority authority, List<String> name)
+            throws GeneralSecurityException, IOException {
+        return name.isEmpty() ? holders(authority).toList() : List.of(authority.holder(name.get(0)));
     }
 
     private static Stream<Holder> holders(Authority authority) throws GeneralSecurityException, IOException {

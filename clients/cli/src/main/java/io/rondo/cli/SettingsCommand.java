@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.client.engine.ClusterEngine;
+import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
@@ -22,20 +23,33 @@ import org.apache.commons.cli.CommandLine;
 
 /** {@code bin/settings}: says which settings are in force here, in the daemons of a cluster, and for a job. */
 final class SettingsCommand extends ClusterCommand {
-    private static final String ACTIONS = "here | daemons [NAME] | differences | job JOB";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Actions<Handler> ACTIONS = new Actions<Handler>()
+            .plus(
+                    "here",
+                    "every setting and what it is for, as a command started here has it",
+                    (line, arguments) -> SettingsReport.here(SettingOptions.with(SettingOptions.given(line))))
+            .plus(
+                    "daemons [NAME]",
+                    "what the running daemons were given; all settings of those whose name has NAME",
+                    (line, arguments) -> arguments.isEmpty()
+                            ? SettingsReport.daemons(daemons(line), false)
+                            : SettingsReport.daemons(named(daemons(line), arguments.get(0)), true))
+            .plus(
+                    "differences",
+                    "where daemons differ; exit code 1 if they should agree there",
+                    (line, arguments) -> SettingsReport.differences(daemons(line)))
+            .plus("job JOB", "what a job was submitted with", (line, arguments) -> job(line, arguments.get(0)));
+
+    private interface Handler {
+        Printout run(CommandLine line, List<String> arguments);
+    }
 
     SettingsCommand() {
         super("settings", ACTIONS, """
                 Says which settings are in force, and where each value comes from: -D, a file or the default.
                 The file is ~/.rondo/rondo.properties, or the one that RONDO_SETTINGS names.
-
-                  here           every setting and what it is for, as a command started here has it
-                  daemons        what the running daemons were given
-                  daemons NAME   all that those daemons use whose role or name contains NAME
-                  differences    where daemons differ; exit code 1 if they should agree there
-                  job JOB        what a job was submitted with
-
                 Without an action: daemons if --cluster is given, or else here.""");
     }
 
@@ -48,15 +62,8 @@ final class SettingsCommand extends ClusterCommand {
         List<String> words = line.getArgList().isEmpty()
                 ? List.of(line.hasOption("cluster") ? "daemons" : "here")
                 : line.getArgList();
-        return print(
-                switch (words.get(0) + " " + words.size()) {
-                    case "here 1" -> SettingsReport.here(SettingOptions.with(SettingOptions.given(line)));
-                    case "daemons 1" -> SettingsReport.daemons(daemons(line), false);
-                    case "daemons 2" -> SettingsReport.daemons(named(daemons(line), words.get(1)), true);
-                    case "differences 1" -> SettingsReport.differences(daemons(line));
-                    case "job 2" -> job(line, words.get(1));
-                    default -> throw WrongAction.of(words, ACTIONS);
-                });
+        Actions.Call<Handler> call = ACTIONS.parse(words);
+        return print(call.handler().run(line, call.arguments()));
     }
 
     private static Printout job(CommandLine line, String job) {

@@ -35,6 +35,7 @@ public abstract class Command {
 
     private final String name;
     private final String arguments;
+    private final Actions<?> actions;
     private final String purpose;
     private PrintStream out;
     private boolean json;
@@ -42,12 +43,35 @@ public abstract class Command {
 
     /** @param arguments the arguments after the options, for the help, such as {@code JAR [ARGS]} */
     protected Command(String name, String arguments, String purpose) {
+        this(name, arguments, new Actions<>(), purpose);
+    }
+
+    /** A command whose arguments name one of its actions. */
+    protected Command(String name, Actions<?> actions, String purpose) {
+        this(name, actions.synopsis(), actions, purpose);
+    }
+
+    private Command(String name, String arguments, Actions<?> actions, String purpose) {
         this.name = name;
         this.arguments = arguments;
+        this.actions = actions;
         this.purpose = purpose;
     }
 
+    public final Actions<?> actions() {
+        return actions;
+    }
+
     protected abstract Options options();
+
+    /** The command's own options, and those that every command has. */
+    public final Options allOptions() {
+        return options()
+                .addOption(option(JSON, null, "print one line of JSON on standard output, and nothing else there"))
+                .addOption(option("help", null, "print this and stop"))
+                .addOption(option("version", null, "print Rondo's version and commit, and stop"))
+                .addOption(option("stack-trace", null, "with an error, print where in the code it arose"));
+    }
 
     /** Whether options end at the first argument, since the words after it belong to a job. */
     protected boolean stopAtFirstArgument() {
@@ -73,13 +97,7 @@ public abstract class Command {
     }
 
     public final ExitCode execute(String[] args) {
-        Options options = options().addOption(jsonOption());
-        options.addOption(
-                Option.builder().longOpt("help").desc("print this and stop").build());
-        options.addOption(Option.builder()
-                .longOpt("stack-trace")
-                .desc("with an error, print where in the code it arose")
-                .build());
+        Options options = allOptions();
         boolean trace = Arrays.asList(args).contains("--stack-trace");
         out = System.out;
         json = false;
@@ -94,6 +112,9 @@ public abstract class Command {
                 String help = help(options);
                 return print(Printout.done(
                         help, new JsonObject().with("arguments", arguments).with("help", help)));
+            }
+            if (line.hasOption("version")) { // the scripts answer it, so that it works before the first build too
+                throw new UsageException("--version takes no other arguments: bin/" + name + " --version.", null);
             }
             if (arguments.isEmpty() && !line.getArgList().isEmpty()) {
                 throw new UsageException(
@@ -236,12 +257,13 @@ public abstract class Command {
     private String help(Options options) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
+        boolean hasActions = !actions.all().isEmpty();
         new HelpFormatter()
                 .printHelp(
                         out,
                         WIDTH,
-                        "bin/" + name + " [options] " + arguments,
-                        "\n" + purpose + "\n\nOptions:\n",
+                        "bin/" + name + " [options] " + (hasActions ? "ACTION" : arguments),
+                        "\n" + purpose + (hasActions ? "\n\nActions:\n" + actions.help() : "") + "\n\nOptions:\n",
                         options,
                         2,
                         3,
@@ -253,10 +275,6 @@ public abstract class Command {
     /** Text of the help after the options. */
     protected String more() {
         return "";
-    }
-
-    private static Option jsonOption() {
-        return option(JSON, null, "print one line of JSON on standard output, and nothing else there");
     }
 
     public static Option option(String longName, String argument, String description) {
