@@ -25,6 +25,7 @@ final class JobShutdownHook implements AutoCloseable {
     private final Map<String, List<OutputTarget>> running = new LinkedHashMap<>();
     private Engine engine;
     private Runnable closing = () -> {};
+    private Runnable cleaning = () -> {};
     private boolean workflow;
     private boolean over;
 
@@ -49,6 +50,11 @@ final class JobShutdownHook implements AutoCloseable {
     synchronized void connected(Engine opened, Runnable close) {
         engine = opened;
         closing = close;
+    }
+
+    /** @param clean removes temporary files of the command, after its jobs have ended */
+    synchronized void cleansUp(Runnable clean) {
+        cleaning = clean;
     }
 
     /** Says that the end of a job is not the end of the command. */
@@ -97,6 +103,7 @@ final class JobShutdownHook implements AutoCloseable {
                 }
             }
             closing.run();
+            cleaning.run();
         } finally {
             json.accept(document);
             Runtime.getRuntime().halt(exit);

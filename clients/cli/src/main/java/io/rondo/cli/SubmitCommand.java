@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.cli.source.ProgramPacker;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobOptions;
@@ -29,15 +30,15 @@ import org.apache.commons.cli.Options;
 
 /** {@code bin/submit}: runs a program on a cluster, or on a minicluster in this process. */
 public final class SubmitCommand extends Command {
-    private static final String EXAMPLES = "examples";
+    static final String EXAMPLES = "examples";
     private static final String SPARK = "spark";
 
     SubmitCommand() {
         super(
                 "submit",
                 "JAR [MAIN-CLASS] [ARGS]",
-                "Runs a job program or a workflow. The word examples in place of JAR"
-                        + " stands for the examples. Without --cluster, and"
+                "Runs a job program or a workflow. In place of JAR, give a .java file, a directory of sources or"
+                        + " classes, or the word examples. Without --cluster, and"
                         + " without rondo.cluster in the settings, the job runs in this process.");
     }
 
@@ -50,7 +51,9 @@ public final class SubmitCommand extends Command {
         Options options = new Options();
         options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
         options.addOption(option(
-                "engine", "NAME", "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
+                "engine",
+                "rondo|spark",
+                "rondo, the default, or spark: that in SPARK_HOME, or else one that is fetched"));
         options.addOption(option("master", "URL", "with --engine spark: Spark's master, as for spark-submit"));
         options.addOption(Option.builder("D")
                 .hasArg()
@@ -92,7 +95,16 @@ public final class SubmitCommand extends Command {
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
         boolean spark = onSpark(line);
-        Arguments words = words(line.getArgList(), paths(line, "libjars"));
+        try (JobShutdownHook interruption = JobShutdownHook.guard(
+                        line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
+                ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"))) {
+            interruption.cleansUp(packer::close);
+            return submit(line, spark, words(line.getArgList(), paths(line, "libjars"), packer), interruption);
+        }
+    }
+
+    private ExitCode submit(CommandLine line, boolean spark, Arguments words, JobShutdownHook interruption)
+            throws Exception {
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
         divideSettings(line, engine, job);
@@ -107,10 +119,8 @@ public final class SubmitCommand extends Command {
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
-        try (JobShutdownHook interruption = JobShutdownHook.guard(
-                        line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
-                URLClassLoader loader = LoadedProgram.classLoader(
-                        words.classPath(), Thread.currentThread().getContextClassLoader())) {
+        try (URLClassLoader loader = LoadedProgram.classLoader(
+                words.classPath(), Thread.currentThread().getContextClassLoader())) {
             Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);
             boolean workflow = Workflow.class.isAssignableFrom(type);
             if (workflow) {
@@ -246,9 +256,9 @@ public final class SubmitCommand extends Command {
 
     private record Arguments(List<Path> classPath, String programClass, List<String> arguments) {}
 
-    private static Arguments words(List<String> words, List<Path> libraries) {
+    private static Arguments words(List<String> words, List<Path> libraries, ProgramPacker packer) {
         if (words.isEmpty()) {
-            throw new UsageException("Name a jar, or the word examples.", null);
+            throw new UsageException("Name a source file, a directory, a jar, or the word examples.", null);
         }
         if (words.get(0).equals(EXAMPLES)) {
             ExamplePrograms examples = new ExamplePrograms();
@@ -259,6 +269,10 @@ public final class SubmitCommand extends Command {
             return new Arguments(libraries, programClass, words.subList(2, words.size()));
         }
         Path jar = Path.of(words.get(0));
+        if (ProgramPacker.accepts(jar)) {
+            ProgramPacker.Packed packed = packer.pack(jar, words.subList(1, words.size()), libraries);
+            return new Arguments(packed.classPath(), packed.programClass(), packed.arguments());
+        }
         List<Path> classPath = new ArrayList<>(List.of(jar));
         classPath.addAll(libraries);
         String named = LoadedProgram.mainClass(jar);

@@ -148,6 +148,32 @@ class ScriptsTest {
     }
 
     @Test
+    void aSourceFileRunsOnAClusterAndItsErrorsAreADocument() throws IOException {
+        Path source = Files.writeString(directory.resolve("Shout.java"), """
+                import io.rondo.api.*;
+                class Shout implements Program {
+                    public void define(Plan plan, Args args) {
+                        plan.read(Text.lines(args.get(0))).map(line -> line + "!").write(Text.table(args.get(1)));
+                    }
+                }
+                """);
+        Path output = directory.resolve("of-source");
+        String[] submit = {
+            "--json",
+            "--cluster",
+            cluster.addresses(),
+            source.toString(),
+            "file:" + directory + "/good",
+            "file:" + output
+        };
+        assertExit(ExitCode.SUCCEEDED, new SubmitCommand(), submit);
+        assertEquals(List.of("0\ta!", "2\tb!", "4\ta!"), Files.readAllLines(output.resolve("part-m-00000")));
+        Files.writeString(source, "class Shout {");
+        assertExit(ExitCode.BAD_USE, new SubmitCommand(), submit);
+        assertOneDocument("\"code\":\"compile-failed\",\"message\":\"" + source + ":1: error: ");
+    }
+
+    @Test
     @Timeout(120)
     void aJobWaitsInAQueueFromAFileUntilItsLimitIsRaised() throws Exception {
         Path file = Files.writeString(

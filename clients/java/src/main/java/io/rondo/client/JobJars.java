@@ -2,32 +2,23 @@ package io.rondo.client;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
+import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.engine.planner.JobPlanner;
-import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.UUID;
-import java.util.stream.Stream;
-import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** Finds the jars that go with a job, and makes those that do not exist as files. Thread-safe. */
 final class JobJars implements AutoCloseable {
-    /** Equal classes give equal jars, which a cluster stores once. */
-    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
-
     private final boolean embedded;
     private LocalDirectory directory;
     private boolean closed;
@@ -94,24 +85,16 @@ final class JobJars implements AutoCloseable {
 
     /** A directory is packed again only if a file in it has changed. */
     private synchronized Path packed(Path classes) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(classes, FileVisitOption.FOLLOW_LINKS)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
-        }
+        SortedMap<String, Path> files = ReproducibleJar.filesOf(classes);
         StringBuilder state = new StringBuilder();
-        for (Path file : files) {
+        for (Path file : files.values()) {
             state.append(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
         }
         Path jar =
                 file("classes-" + UUID.nameUUIDFromBytes(state.toString().getBytes(StandardCharsets.UTF_8)) + ".jar");
         if (!Files.exists(jar)) {
             Path partial = file("partial");
-            try (ZipOutputStream out = open(partial)) {
-                for (Path file : files) {
-                    out.putNextEntry(entry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
-                    Files.copy(file, out);
-                }
-            }
+            ReproducibleJar.write(files, partial);
             Files.move(partial, jar);
         }
         return jar;
@@ -120,27 +103,12 @@ final class JobJars implements AutoCloseable {
     /** Makes a jar of one resource, which the caller {@linkplain #remove removes}. */
     Path withResource(String name, byte[] content) throws IOException {
         Path jar = file(UUID.randomUUID() + ".jar");
-        try (ZipOutputStream out = open(jar)) {
-            out.putNextEntry(entry(name));
-            out.write(content);
-        }
+        ReproducibleJar.write(name, content, jar);
         return jar;
     }
 
     synchronized void remove(Path jar) {
         directory.remove(jar.getFileName().toString());
-    }
-
-    private static ZipOutputStream open(Path jar) throws IOException {
-        ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
-        out.setLevel(Deflater.BEST_SPEED);
-        return out;
-    }
-
-    private static ZipEntry entry(String name) {
-        ZipEntry entry = new ZipEntry(name);
-        entry.setTimeLocal(ENTRY_TIME);
-        return entry;
     }
 
     private synchronized Path file(String name) throws IOException {

@@ -1,0 +1,126 @@
+package io.rondo.cli.source;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.LocalDirectory;
+import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.engine.planner.LoadedProgram;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Makes a temporary jar of a source file, or of a directory of sources or classes, and finds the class to run. The same
+ * files give the same bytes, so a cluster stores the jar once. Closing removes it. Thread-safe.
+ */
+public final class ProgramPacker implements AutoCloseable {
+    /**
+     * @param classPath the jar, then the libraries
+     * @param arguments the program's own
+     */
+    public record Packed(List<Path> classPath, String programClass, List<String> arguments) {}
+
+    private final boolean quiet;
+    private LocalDirectory directory;
+
+    /** @param quiet whether the compiler's warnings are dropped, and not printed on standard error */
+    public ProgramPacker(boolean quiet) {
+        this.quiet = quiet;
+    }
+
+    /** Whether a program is given in a form that has to be packed. */
+    public static boolean accepts(Path program) {
+        return program.toString().endsWith(ProgramFiles.SOURCE)
+                || (Files.isDirectory(program) && !program.toString().isEmpty());
+    }
+
+    /**
+     * Throws USER errors that say what to correct.
+     *
+     * @param words those after the program on the command line; the first may name a class
+     */
+    public synchronized Packed pack(Path program, List<String> words, List<Path> libraries) {
+        try {
+            SortedMap<String, Path> entries = entries(program, libraries);
+            Path jar = scratch().resolve("program.jar");
+            ReproducibleJar.write(entries, jar);
+            List<Path> classPath = new ArrayList<>(List.of(jar));
+            classPath.addAll(libraries);
+            try (URLClassLoader loader =
+                    LoadedProgram.classLoader(classPath, Thread.currentThread().getContextClassLoader())) {
+                EntryPoints points = new EntryPoints(program, classNames(entries), loader);
+                Optional<String> named = words.stream().findFirst().flatMap(points::named);
+                if (named.isPresent()) {
+                    return new Packed(classPath, named.get(), words.subList(1, words.size()));
+                }
+                String main = LoadedProgram.mainClass(jar);
+                return new Packed(classPath, main == null ? points.only() : main, words);
+            }
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "file-unreadable", "No jar can be made of " + program + ": " + e, e);
+        }
+    }
+
+    private SortedMap<String, Path> entries(Path program, List<Path> libraries) throws IOException {
+        ProgramFiles files = ProgramFiles.of(program);
+        SortedMap<String, Path> entries = new TreeMap<>(files.others());
+        if (!files.sources().isEmpty()) {
+            requireCompiler(program);
+            LoadedProgram.classLoader(libraries, null).close(); // explains a damaged jar better than the compiler
+            Path classes = Files.createDirectory(scratch().resolve("classes"));
+            String printed = SourceCompiler.compile(files.sources(), libraries, classes);
+            if (!quiet && !printed.isEmpty()) {
+                System.err.println(printed);
+            }
+            entries.putAll(ReproducibleJar.filesOf(classes));
+        }
+        return entries;
+    }
+
+    /**
+     * Asked here, since a small runtime lacks even the interfaces that {@link SourceCompiler} is linked with. The JREs
+     * of some Linux distributions have the compiler's module, but not the file with which it compiles for an older Java.
+     */
+    private static void requireCompiler(Path program) {
+        Path home = Path.of(System.getProperty("java.home"));
+        boolean newer = Runtime.version().feature() > SourceCompiler.RELEASE;
+        if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()
+                || (newer && !Files.exists(home.resolve("lib/ct.sym")))) {
+            throw RondoException.user(
+                    "no-compiler",
+                    program + " has to be compiled, and the Java in " + home
+                            + " has no compiler. Install a JDK 17 or newer and set JAVA_HOME, or submit a jar.");
+        }
+    }
+
+    private static List<String> classNames(SortedMap<String, Path> entries) {
+        return entries.keySet().stream()
+                .filter(name -> name.endsWith(ProgramFiles.CLASS))
+                .map(name -> name.substring(0, name.length() - ProgramFiles.CLASS.length()))
+                .filter(name -> !name.endsWith("-info"))
+                .map(name -> name.replace('/', '.'))
+                .toList();
+    }
+
+    private Path scratch() {
+        if (directory == null) {
+            directory = LocalDirectory.make();
+        }
+        return directory.path();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (directory != null) {
+            directory.close();
+            directory = null;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.rondo.cli.source;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ControlCharacters;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
+import javax.tools.ToolProvider;
+
+/** Compiles a program's sources with the JDK's compiler, in this process. */
+final class SourceCompiler {
+    /** The oldest Java that a cluster may run. */
+    static final int RELEASE = 17;
+
+    private SourceCompiler() {}
+
+    /**
+     * Returns the compiler's warnings, or throws USER {@code compile-failed} with its errors.
+     *
+     * @param classes the directory for the result
+     */
+    static String compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
+        List<SourceFile> units = new ArrayList<>();
+        for (Path source : sources) {
+            units.add(new SourceFile(source));
+        }
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        StringWriter printed = new StringWriter();
+        try (StandardJavaFileManager files =
+                compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
+            files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+            files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath(libraries));
+            // Otherwise the compiler looks for sources and plugins in the libraries.
+            files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
+            boolean compiled = compiler.getTask(printed, files, null, options(), null, units)
+                    .call();
+            String messages = ControlCharacters.escapedLines(printed.toString().stripTrailing());
+            if (!compiled) {
+                throw RondoException.user("compile-failed", messages);
+            }
+            return messages;
+        }
+    }
+
+    /** Stack traces and the descriptions of stages need the lines that {@code -g} keeps. */
+    private static List<String> options() {
+        List<String> options = new ArrayList<>(List.of("-g", "-parameters", "-proc:none"));
+        if (Runtime.version().feature() > RELEASE) {
+            options.addAll(List.of("--release", Integer.toString(RELEASE)));
+        }
+        return options;
+    }
+
+    /** What the program will see when it runs, in that order. On Spark, Rondo is in a class loader of its own. */
+    private static List<Path> classPath(List<Path> libraries) {
+        List<Path> path = new ArrayList<>(libraries);
+        if (SourceCompiler.class.getClassLoader() instanceof URLClassLoader own) {
+            for (URL url : own.getURLs()) {
+                path.add(Path.of(URI.create(url.toString())));
+            }
+        }
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            if (!entry.isEmpty()) {
+                path.add(Path.of(entry));
+            }
+        }
+        return path.stream().filter(Files::exists).toList();
+    }
+}
