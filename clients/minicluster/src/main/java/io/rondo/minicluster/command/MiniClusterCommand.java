@@ -4,10 +4,12 @@ import io.rondo.authority.Authority;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
 import io.rondo.command.SettingOptions;
+import io.rondo.minicluster.LogDirectory;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
@@ -17,16 +19,20 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** {@code bin/minicluster}: runs a whole cluster on this machine until stopped. */
-final class MiniClusterCommand extends DaemonCommand {
+public final class MiniClusterCommand extends DaemonCommand {
     private static final int MAX = 32;
     private static final int MAX_ZOOKEEPERS = 7;
 
-    MiniClusterCommand() {
+    private MiniClusterSettings shape;
+    private Optional<String> logFile;
+
+    public MiniClusterCommand() {
         super(DaemonKind.MINICLUSTER, "Runs a whole cluster on this machine until stopped with Ctrl-C.");
     }
 
@@ -60,8 +66,21 @@ final class MiniClusterCommand extends DaemonCommand {
         return options;
     }
 
+    /** The terminal is for the addresses, so the log is kept with the data unless the settings say otherwise. */
     @Override
-    protected String serve(CommandLine line, Settings settings, Closer closer) {
+    protected Optional<Path> logDirectory(CommandLine line, Settings settings) {
+        shape = shape(line, settings);
+        if (settings.given().containsKey(SettingKey.LOG_DIRECTORY.key())) {
+            Optional<Path> chosen = super.logDirectory(line, settings);
+            logFile = chosen.map(directory -> directory + "/minicluster-*.0.log"); // others may log there too
+            return chosen;
+        }
+        Path directory = LogDirectory.claim(shape);
+        logFile = Optional.of(directory + "/minicluster-0.0.log");
+        return Optional.of(directory);
+    }
+
+    private static MiniClusterSettings shape(CommandLine line, Settings settings) {
         int zooKeepers = number(line, "zookeepers", 1, 1, MAX_ZOOKEEPERS);
         if (zooKeepers > 1 && !line.hasOption("processes")) {
             throw new UsageException("Several ZooKeeper servers need a process each: add --processes.", null);
@@ -69,21 +88,24 @@ final class MiniClusterCommand extends DaemonCommand {
         if (line.hasOption("certificates") && !line.hasOption("processes")) {
             throw new UsageException("Daemons with certificates need a process each: add --processes.", null);
         }
-        MiniClusterSettings shape = MiniClusterSettings.small()
-                .with(settings)
-                .with(
-                        number(line, "masters", 1, 1, MAX),
-                        number(line, "nodes", 1, 1, MAX),
-                        number(line, "workers", 1, 1, MAX));
-        if (line.hasOption("data")) {
-            shape = shape.in(directory(line, "data"));
-        }
+        int masters = number(line, "masters", 1, 1, MAX);
+        int nodes = number(line, "nodes", 1, 1, MAX);
+        int workers = number(line, "workers", 1, 1, MAX);
+        MiniClusterSettings shape = line.hasOption("data")
+                ? new MiniClusterSettings(directory(line, "data"), false, masters, nodes, workers, settings)
+                : MiniClusterSettings.small().with(settings).with(masters, nodes, workers);
         if (line.hasOption("import")) {
             if (!line.hasOption("data")) {
                 throw new UsageException("With --import, say where the cluster's data is: --data DIR.", null);
             }
             shape = shape.importing(Path.of(line.getOptionValue("import")));
         }
+        return shape.withZooKeepers(zooKeepers);
+    }
+
+    @Override
+    protected String serve(CommandLine line, Settings settings, Closer closer) {
+        logFile.ifPresent(file -> closer.add(ProcessLog.showWarnings()));
         Address web = new Address(settings.text(SettingKey.BIND), number(line, "web-port", 0, 0, 65_535));
         Map<String, String> webSettings = new HashMap<>(settings.given());
         webSettings.remove(SettingKey.SECRETS.key()); // the cluster makes its own
@@ -91,9 +113,8 @@ final class MiniClusterCommand extends DaemonCommand {
         if (line.hasOption("processes")) {
             ProcessCluster cluster = closer.add(
                     line.hasOption("certificates")
-                            ? ProcessCluster.startWithCertificates(
-                                    shape.withZooKeepers(zooKeepers), Machines.here(settings.text(SettingKey.BIND)))
-                            : ProcessCluster.start(shape.withZooKeepers(zooKeepers)));
+                            ? ProcessCluster.startWithCertificates(shape, Machines.here(settings.text(SettingKey.BIND)))
+                            : ProcessCluster.start(shape));
             cluster.webSettings().forEach(webSettings::putIfAbsent);
             if (Authority.exists(cluster.authority())) {
                 System.out.println(
@@ -104,6 +125,7 @@ final class MiniClusterCommand extends DaemonCommand {
                 System.out.println("Metrics of " + name + " at " + cluster.metrics(name));
                 monitor(name, List.of(new DaemonProcessHealth(name, process)));
             });
+            System.out.println("Logs of the daemons in " + shape.data().resolve("logs"));
             addresses = cluster.addresses();
         } else {
             ThreadCluster cluster = closer.add(ThreadCluster.start(shape));
@@ -112,6 +134,10 @@ final class MiniClusterCommand extends DaemonCommand {
         }
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
+        if (!metricsUrl().isEmpty()) {
+            System.out.println("Metrics at " + metricsUrl());
+        }
+        logFile.ifPresent(file -> System.out.println("Log in " + file));
         System.out.println("The cluster runs. Try:\n  bin/fs --cluster " + addresses + " -ls /\n  bin/submit --cluster "
                 + addresses + " examples pi 4 100000 rondo:/pi\n  bin/jobs --cluster " + addresses + " list"
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));

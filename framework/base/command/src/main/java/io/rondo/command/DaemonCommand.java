@@ -62,6 +62,18 @@ public abstract class DaemonCommand extends Command {
         return SettingOptions.given(line);
     }
 
+    /** The address of {@code /metrics}, or an empty text if the port is off; for {@link #serve}. */
+    protected final String metricsUrl() {
+        return monitoring.metricsUrl();
+    }
+
+    /** The directory for the log; empty for standard error. Called once, before {@link #serve}. */
+    protected Optional<Path> logDirectory(CommandLine line, Settings settings) {
+        return Optional.of(settings.text(SettingKey.LOG_DIRECTORY))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of);
+    }
+
     /** Starts the daemon, adds its resources to {@code closer}, and returns its address. */
     protected abstract String serve(CommandLine line, Settings settings, Closer closer);
 
@@ -69,9 +81,7 @@ public abstract class DaemonCommand extends Command {
     protected final ExitCode run(CommandLine line) throws InterruptedException {
         Settings settings = SettingOptions.with(given(line));
         Closer closer = new Closer();
-        Optional<Path> logs = Optional.of(settings.text(SettingKey.LOG_DIRECTORY))
-                .filter(name -> !name.isEmpty())
-                .map(Path::of);
+        Optional<Path> logs = logDirectory(line, settings);
         closer.add(ProcessLog.openForDaemon(daemon, settings.text(SettingKey.LOG_LEVEL), logs));
         String address;
         try {
@@ -79,7 +89,7 @@ public abstract class DaemonCommand extends Command {
             address = serve(line, settings, closer);
             monitoring.ready(closer);
         } catch (RuntimeException e) {
-            if (logs.isPresent()) { // standard error gets the message anyway
+            if (logs.isPresent() && !ProcessLog.showsWarnings()) { // standard error gets the message anyway
                 LOG.error("bin/{} cannot start: {}", daemon, e.getMessage());
             }
             closer.close();

@@ -27,6 +27,8 @@ public final class ProcessLog {
     /** Null unless this process is a daemon. */
     private static volatile LineWriter daemon;
 
+    private static volatile boolean showsWarnings;
+
     /** Made at the first line, which most commands never write. */
     private static final class OfCommand {
         private static final LineWriter WRITER = new LineWriter(line -> System.err.println(line), Clock.SYSTEM);
@@ -57,6 +59,16 @@ public final class ProcessLog {
             levels = LogLevels.DEFAULTS;
         });
         return parts;
+    }
+
+    /** Writes a daemon's warnings and errors to standard error as well as to its files, until the result is closed. */
+    public static AutoCloseable showWarnings() {
+        showsWarnings = true;
+        return () -> showsWarnings = false;
+    }
+
+    public static boolean showsWarnings() {
+        return showsWarnings;
     }
 
     private static RotatedFiles files(Path directory, String name) {
@@ -115,6 +127,9 @@ public final class ProcessLog {
             System.err.print(event.inFull(OffsetDateTime.now(ZoneId.systemDefault())));
         } else {
             (ofDaemon == null ? OfCommand.WRITER : ofDaemon).write(event);
+            if (showsWarnings && event.level().compareTo(LogLevel.WARN) >= 0) {
+                OfCommand.WRITER.write(event);
+            }
         }
     }
 }
