@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -34,6 +35,10 @@ final class ExamplePrograms {
             String[] fields = line.toString().split("\\s*\\|\\s*");
             examples.put(name.toString(), new Example(name.toString(), fields[0], fields[1], fields[2]));
         });
+    }
+
+    Collection<Example> all() {
+        return examples.values();
     }
 
     Example find(String name) {
