@@ -12,6 +12,14 @@ for word in "$@"; do
   if [ "$word" = --json ]; then json=1; fi
 done
 
+case "$*" in --version | '--version --json' | '--json --version')
+  # shellcheck source=bin/lib/version.sh
+  . "$root/bin/lib/version.sh"
+  print_version "$root" "$json"
+  exit 0
+  ;;
+esac
+
 json_string() { # text
   printf '"%s"' "$(printf '%s' "$1" | tr '\001-\037' ' ' | sed 's/[\\"]/\\&/g')"
 }
