@@ -1,0 +1,118 @@
+package io.rondo.tests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.rondo.api.Program;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.tests.faults.TestSources;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** Compiles and runs the programs of the README and the tutorial, exactly as the pages show them. */
+class TutorialTest {
+    /** A file that the reader is told to save: its name, and the fenced block that follows. */
+    private static final Pattern FILE = Pattern.compile("as\\s`(?:[^`]*/)?([\\w.]+)`:\n\n```\\w+\n([^`]*)```");
+
+    /** A command that runs a source file: the program's class, and its arguments. */
+    private static final String SUBMIT = "bin/submit (\\w+)\\.java (.+)\n";
+
+    /** Such a command, followed by the output that the page promises. */
+    private static final Pattern SESSION = Pattern.compile(SUBMIT + "\\$ cat \\S+\n([^`]*)```");
+
+    @TempDir
+    static Path directory;
+
+    private static String readme;
+    private static String tutorial;
+    private static URLClassLoader loader;
+
+    @BeforeAll
+    static void saveAndCompile() throws IOException {
+        readme = Files.readString(TestSources.root().resolve("README.md"));
+        tutorial = Files.readString(TestSources.root().resolve("docs/tutorial.md"));
+        Files.writeString(directory.resolve("README.md"), readme);
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+        for (MatchResult file : FILE.matcher(readme + tutorial).results().toList()) {
+            Path saved = Files.writeString(directory.resolve(file.group(1)), file.group(2));
+            if (file.group(1).endsWith(".java")) {
+                arguments.add(saved.toString());
+            }
+        }
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        assertEquals(0, javac.run(System.out, System.err, arguments.toArray(String[]::new)));
+        loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, TutorialTest.class.getClassLoader());
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        loader.close();
+    }
+
+    @Test
+    void theFirstProgramCountsTheWordsOfTheReadme() throws Exception {
+        MatchResult command =
+                Pattern.compile(SUBMIT).matcher(readme).results().findFirst().orElseThrow();
+        Map<String, Long> counted = run(command)
+                .lines()
+                .map(line -> line.split("\t"))
+                .collect(Collectors.toMap(line -> line[0], line -> Long.valueOf(line[1])));
+        assertEquals(
+                Stream.of(readme.strip().split("\\s+"))
+                        .collect(Collectors.groupingBy(word -> word, Collectors.counting())),
+                counted);
+    }
+
+    @Test
+    void theTutorialsJobsWriteWhatThePageShows() throws Exception {
+        List<MatchResult> sessions = SESSION.matcher(tutorial).results().toList();
+        assertEquals(2, sessions.size());
+        for (MatchResult session : sessions) {
+            assertEquals(session.group(3), run(session));
+        }
+    }
+
+    @Test
+    void theTutorialsTestPasses() throws Exception {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(loader.loadClass("RevenueTest")))
+                                .build(),
+                        listener);
+        assertEquals(
+                List.of(),
+                listener.getSummary().getFailures().stream()
+                        .map(failure -> failure.getException())
+                        .toList());
+        assertTrue(listener.getSummary().getTestsSucceededCount() > 0);
+    }
+
+    private static String run(MatchResult command) throws Exception {
+        Class<? extends Program> program = loader.loadClass(command.group(1)).asSubclass(Program.class);
+        Object[] paths =
+                Stream.of(command.group(2).split(" ")).map(directory::resolve).toArray();
+        return LocalJobRunner.run(TestJob.of(program, paths)).text("main");
+    }
+}
