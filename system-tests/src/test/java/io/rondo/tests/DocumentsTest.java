@@ -30,7 +30,8 @@ class DocumentsTest {
     private static final Pattern CODE = Pattern.compile("(?m)^```[^`]*^```|^ {4}.*$|`(?:[^`\n]|\n(?!\n))+`");
 
     private static final Pattern PATH = Pattern.compile("(?<![\\w./@-])"
-            + "(?:bin|docs|\\.ci|framework|coordination|dfs|jobmaster|worker|minicluster|examples)/[\\w./-]*\\w");
+            + "(?:bin|docs|\\.ci|framework|coordination|dfs|jobmaster|worker|clients|integrations|examples|distribution"
+            + "|system-tests)/[\\w./-]*\\w");
 
     /** A class name, optionally with a member. */
     private static final Pattern TYPE = Pattern.compile("(?<![\\w./-])([A-Z]\\w*[a-z]\\w*+)(?:[.#](\\w++))?(?![/…-])");
@@ -58,8 +59,9 @@ class DocumentsTest {
             CLASSES.merge(name, COMMENT.matcher(Files.readString(source)).replaceAll(""), String::concat);
         }
         code = String.join("\n", CLASSES.values());
+        String alerts = Files.readString(root.resolve("distribution/deploy/monitoring/alerts.yml"));
         words = Pattern.compile("\\w+")
-                .matcher(code)
+                .matcher(code + alerts)
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
@@ -83,6 +85,17 @@ class DocumentsTest {
                 .forEach(link -> broken.add(document.getFileName() + ": " + link)));
         assertFalse(DOCUMENTS.isEmpty());
         assertEquals(Set.of(), broken);
+    }
+
+    @Test
+    void theIndexListsEveryPage() {
+        Path index = TestSources.root().resolve("docs/README.md");
+        Set<Path> unlisted = new TreeSet<>(DOCUMENTS.keySet());
+        unlisted.removeIf(page -> page.equals(index) || !page.startsWith(index.getParent()));
+        LINK.matcher(DOCUMENTS.get(index))
+                .results()
+                .forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
+        assertEquals(Set.of(), unlisted);
     }
 
     private static boolean leadsSomewhere(Path document, String link) {
@@ -144,12 +157,17 @@ class DocumentsTest {
                     .map(MatchResult::group)
                     .collect(Collectors.joining("\n"));
             for (MatchResult name : names.matcher(codeOfDocument).results().toList()) {
-                boolean declaredThere = codeOfDocument.contains("record " + name.group() + "(");
-                if (!declaredThere && !check.exists(name)) {
+                if (!declares(codeOfDocument, name.group()) && !check.exists(name)) {
                     missing.add(document.getKey().getFileName() + ": " + name.group());
                 }
             }
         }
         assertEquals(Set.of(), missing);
+    }
+
+    /** Whether a document's own code declares a type, which may be named as a source file or a class literal. */
+    private static boolean declares(String codeOfDocument, String name) {
+        String type = name.replaceFirst("\\.(java|class)$", "");
+        return codeOfDocument.contains("record " + type + "(") || codeOfDocument.contains("class " + type + " ");
     }
 }
