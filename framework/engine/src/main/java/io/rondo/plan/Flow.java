@@ -6,14 +6,20 @@ import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.Call;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The records that a step leaves, and what is known of their keys. Its methods add steps to the plan. */
-record Flow(PlanRecorder plan, Step step, Keys keys) {
+/**
+ * The records that a step leaves, and what is known of their keys. Its methods add steps to the plan.
+ *
+ * @param pending the program's calls that the next step carries out, such as the choices for a shuffle
+ */
+record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
     /**
      * The types between the steps that one method of the API makes. They are unknown, and needed only if such records
      * must be held for a lookup; the message refuses that case.
@@ -32,6 +38,10 @@ record Flow(PlanRecorder plan, Step step, Keys keys) {
         UNIQUE
     }
 
+    Flow(PlanRecorder plan, Step step, Keys keys) {
+        this(plan, step, keys, List.of());
+    }
+
     StepTypes types() {
         return step.types();
     }
@@ -45,12 +55,25 @@ record Flow(PlanRecorder plan, Step step, Keys keys) {
     }
 
     Flow with(Keys known) {
-        return new Flow(plan, step, known);
+        return new Flow(plan, step, known, pending);
+    }
+
+    /** Notes the program's present call for the next step. */
+    Flow calling(String verb, String subject) {
+        return new Flow(plan, step, keys, plan.withCall(pending, verb, subject));
+    }
+
+    /** The same records, for a shuffle that replaces the one from which the others come. */
+    Flow replacing(Flow others) {
+        List<Call> calls = new ArrayList<>(others.step.calls());
+        calls.addAll(others.pending);
+        return new Flow(plan, step, keys, calls);
     }
 
     /** @param functions the user's objects that the action calls; they may have captured lookups */
     Flow then(String verb, Action action, StepTypes types, Object... functions) {
-        return new Flow(plan, plan.add(verb, List.of(step.id()), action, types, functions), Keys.SCATTERED);
+        List<Call> earlier = types().equals(INTERNAL) ? step.calls() : pending;
+        return new Flow(plan, plan.add(verb, earlier, List.of(step.id()), action, types, functions), Keys.SCATTERED);
     }
 
     /** Adds a mapper that emits each key at most once. */

@@ -27,12 +27,16 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return new GroupSteps(input, last, choices);
     }
 
+    GroupSteps calling(String verb, String subject) {
+        return new GroupSteps(input.calling(verb, subject), last, grouping);
+    }
+
     /** The same groups, from the input of the last shuffle if one shuffle can do the work of both. */
     private GroupSteps merged() {
         if (last instanceof LastShuffle.ByKey earlier) {
             Optional<Grouping> both = earlier.grouping().followedBy(grouping);
             if (both.isPresent()) {
-                return new GroupSteps(earlier.input(), null, both.get());
+                return new GroupSteps(earlier.input().replacing(input), null, both.get());
             }
         }
         return new GroupSteps(input, null, grouping);

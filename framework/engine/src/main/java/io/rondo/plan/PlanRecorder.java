@@ -14,6 +14,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Call;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.OutputPlan;
@@ -39,10 +40,16 @@ final class PlanRecorder implements Plan {
     private final TaskBinding binding = new TaskBinding();
     private final LooseEnds looseEnds = new LooseEnds();
     private final SharedInstances instances = new SharedInstances();
+    private final boolean traced;
     private int writes;
 
     private Optional<String> name = Optional.empty();
     private Optional<Boolean> speculation = Optional.empty();
+
+    /** @param traced whether steps note the program's calls, which costs a look at the stack for each */
+    PlanRecorder(boolean traced) {
+        this.traced = traced;
+    }
 
     @Override
     public Plan name(String jobName) {
@@ -65,6 +72,7 @@ final class PlanRecorder implements Plan {
         RecordTypes types = typesOf(source);
         Step read = add(
                 "read",
+                List.of(),
                 List.of(),
                 new Action.Read(inputs.size() - 1),
                 new StepTypes(types::keys, types::values, types.positions()));
@@ -113,8 +121,21 @@ final class PlanRecorder implements Plan {
         return looseEnds;
     }
 
-    /** @param functions the user's objects that the action calls; they may have captured lookups */
-    Step add(String verb, List<Integer> from, Action action, StepTypes types, Object... functions) {
+    /** The earlier calls and the present one, unless they have its verb. */
+    List<Call> withCall(List<Call> earlier, String verb, String subject) {
+        if (!traced || earlier.stream().anyMatch(call -> call.verb().equals(verb))) {
+            return earlier;
+        }
+        List<Call> calls = new ArrayList<>(earlier);
+        calls.add(CallSites.of(verb, subject));
+        return calls;
+    }
+
+    /**
+     * @param earlier calls that the step carries out too
+     * @param functions the user's objects that the action calls; they may have captured lookups
+     */
+    Step add(String verb, List<Call> earlier, List<Integer> from, Action action, StepTypes types, Object... functions) {
         List<Integer> asked = new ArrayList<>();
         for (Map.Entry<Integer, Lookup<?, ?>> lookup : lookups.entrySet()) {
             if (CapturedLookups.mayAsk(functions, lookup.getValue())) {
@@ -122,7 +143,7 @@ final class PlanRecorder implements Plan {
                 looseEnds.remove(lookup.getValue());
             }
         }
-        Step step = new Step(steps.size(), verb, from, asked, action, types);
+        Step step = new Step(steps.size(), verb, from, asked, action, types, withCall(earlier, verb, ""));
         instances.add(step, functions);
         steps.add(step);
         return step;

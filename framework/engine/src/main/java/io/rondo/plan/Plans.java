@@ -29,16 +29,21 @@ public final class Plans {
      * @throws IllegalPlan if the job cannot run; the message says what to change
      */
     public static JobPlan define(Program program, List<String> arguments) {
-        return recorded(program, new RecordedArguments(arguments));
+        return recorded(program, new RecordedArguments(arguments), false);
+    }
+
+    /** Like {@link #define}, but each step knows its lines in the program. Tasks have no use for them. */
+    public static JobPlan defineWithLines(Program program, List<String> arguments) {
+        return recorded(program, new RecordedArguments(arguments), true);
     }
 
     /**
-     * Like {@link #define}, but also refuses arguments that the program has not read by then. A shell that expands a
+     * Like {@link #defineWithLines}, but also refuses arguments that the program has not read by then. A shell that expands a
      * wildcard moves an input to the place of the output.
      */
     public static JobPlan defineWithAllArguments(Program program, List<String> arguments) {
         RecordedArguments words = new RecordedArguments(arguments);
-        JobPlan plan = recorded(program, words);
+        JobPlan plan = recorded(program, words, true);
         List<String> unread = words.unread();
         if (!unread.isEmpty()) {
             throw new IllegalPlan("The program " + plan.name() + " does not use its argument " + unread.get(0)
@@ -64,8 +69,8 @@ public final class Plans {
         return new RecordTypes(flow.keyType(), flow.valueType(), flow.types().positions());
     }
 
-    private static JobPlan recorded(Program program, RecordedArguments words) {
-        PlanRecorder plan = new PlanRecorder();
+    private static JobPlan recorded(Program program, RecordedArguments words, boolean traced) {
+        PlanRecorder plan = new PlanRecorder(traced);
         try {
             program.define(plan, new Args(words));
             requireNoIgnoredOption(program, words);

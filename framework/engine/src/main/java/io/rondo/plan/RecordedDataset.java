@@ -131,7 +131,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         DataType[] types = Generics.arguments(type, Mapper.class);
         Instances<?> mappers = Instances.of(type);
         Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mappers.make(), Code.USER);
-        return new RecordedDataset<>(use().then("map", each, StepTypes.of(types[2], types[3])));
+        return new RecordedDataset<>(
+                use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3])));
     }
 
     @Override
@@ -139,7 +140,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
             Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType) {
         Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER);
         StepTypes types = StepTypes.of(DataType.of(keyType), DataType.of(valueType));
-        return new RecordedDataset<>(use("map", mapper).then("map", each, types, mapper));
+        return new RecordedDataset<>(use("map", mapper)
+                .calling("map", CallSites.nameOf(mapper.getClass()))
+                .then("map", each, types, mapper));
     }
 
     @Override
@@ -165,12 +168,14 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     private Flow both(String verb, Flow that, Action action, StepTypes types, Object function) {
         List<Integer> inputs = List.of(use().step().id(), that.step().id());
-        return new Flow(flow.plan(), flow.plan().add(verb, inputs, action, types, function), Flow.Keys.SCATTERED);
+        return new Flow(
+                flow.plan(), flow.plan().add(verb, List.of(), inputs, action, types, function), Flow.Keys.SCATTERED);
     }
 
     @Override
     public Dataset<Void, V> distinct() {
-        return resizable(partitions -> WholeDatasetSteps.distinct(use(), partitions));
+        Flow records = use().calling("distinct", "");
+        return resizable(partitions -> WholeDatasetSteps.distinct(records, partitions));
     }
 
     @Override
@@ -180,8 +185,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public <O> Dataset<K, V> sortedBy(Function1<? super V, O> order) {
-        return resizable(partitions ->
-                WholeDatasetSteps.sortedBy(use("sortedBy", order), (Function1<Object, Object>) order, partitions));
+        Flow records = use("sortedBy", order).calling("sortedBy", "");
+        return resizable(
+                partitions -> WholeDatasetSteps.sortedBy(records, (Function1<Object, Object>) order, partitions));
     }
 
     @Override
@@ -257,7 +263,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         return new RecordedGroups<>(
                 "byKey",
                 last instanceof LastShuffle.OfGroups groups
-                        ? new GroupSteps(groups.input(), null, groups.grouping())
+                        ? new GroupSteps(groups.input().replacing(records), null, groups.grouping())
                         : new GroupSteps(records, last, Grouping.NONE));
     }
 

@@ -50,7 +50,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     }
 
     private Grouped<K, V> choose(String choice, Grouping choices) {
-        return new RecordedGroups<>(choice, use().with(choices));
+        return new RecordedGroups<>(choice, use().with(choices).calling(choice, ""));
     }
 
     @Override
@@ -191,21 +191,25 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
         DataType[] types = Generics.arguments(type, Reducer.class);
-        return reduced(Instances.of(type)::make, StepTypes.of(types[2], types[3]), null);
+        return reduced(Instances.of(type)::make, type, StepTypes.of(types[2], types[3]), null);
     }
 
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer) {
         Refusals.requireArgument(reducer, "reduce");
         return reduced(
-                () -> reducer, new StepTypes(() -> typesOf(reducer)[2], () -> typesOf(reducer)[3], false), reducer);
+                () -> reducer,
+                reducer.getClass(),
+                new StepTypes(() -> typesOf(reducer)[2], () -> typesOf(reducer)[3], false),
+                reducer);
     }
 
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(
             Reducer<? super K, V, K2, V2> reducer, Class<K2> keyType, Class<V2> valueType) {
         Refusals.requireArgument(reducer, "reduce");
-        return reduced(() -> reducer, StepTypes.of(DataType.of(keyType), DataType.of(valueType)), reducer);
+        return reduced(
+                () -> reducer, reducer.getClass(), StepTypes.of(DataType.of(keyType), DataType.of(valueType)), reducer);
     }
 
     private static DataType[] typesOf(Reducer<?, ?, ?, ?> reducer) {
@@ -219,8 +223,9 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
         }
     }
 
-    private <K2, V2> Dataset<K2, V2> reduced(Supplier<?> reducer, StepTypes types, Object instance) {
-        return new RecordedDataset<>(use().reduce(
+    private <K2, V2> Dataset<K2, V2> reduced(Supplier<?> reducer, Class<?> type, StepTypes types, Object instance) {
+        return new RecordedDataset<>(use().calling("reduce", CallSites.nameOf(type))
+                .reduce(
                         "reduce",
                         (Supplier<Reducer<Object, Object, Object, Object>>) reducer,
                         Code.USER,

@@ -81,6 +81,17 @@ public final class JobPlanner {
                         .flatMap(path -> GlobPattern.alternatives(path).stream())
                         .map(paths::uri)
                         .toList());
+        return planned(plan, splits, outputs, request);
+    }
+
+    /** The stages that {@link #plan} would make. It does not look at the outputs. */
+    public StageGraph stages(JobRequest request) {
+        JobPlan plan = define(request);
+        List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
+        return planned(plan, splits, List.of(), request).graph();
+    }
+
+    private PlannedJob planned(JobPlan plan, List<InputSplit> splits, List<PlannedOutput> outputs, JobRequest request) {
         checkFiles(request.files());
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
@@ -200,7 +211,7 @@ public final class JobPlanner {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
             return request.overwrite()
                     ? Plans.defineWithAllArguments(program, request.arguments())
-                    : Plans.define(program, request.arguments());
+                    : Plans.defineWithLines(program, request.arguments());
         } catch (IllegalPlan | RondoException e) {
             throw e;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {

@@ -11,5 +11,13 @@ import java.util.List;
  * @param inputs the steps whose records it takes
  * @param lookups the {@link Action.Broadcast} steps whose tables its functions may ask
  * @param types of the records that it leaves
+ * @param calls those that it carries out, in the program's order; none in the plan of a task
  */
-public record Step(int id, String verb, List<Integer> inputs, List<Integer> lookups, Action action, StepTypes types) {}
+public record Step(
+        int id,
+        String verb,
+        List<Integer> inputs,
+        List<Integer> lookups,
+        Action action,
+        StepTypes types,
+        List<Call> calls) {}
