@@ -10,6 +10,7 @@ import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.sort.MapOutputFile;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.InputSplit;
@@ -132,6 +133,7 @@ final class TaskAttempt implements TaskHost {
         if (output != null) {
             counters.put("rondo.map-output-records", records(sent));
             counters.put("rondo.map-output-bytes", output.length());
+            countShuffles(output, counters);
         }
         ChunkRef manifest = null;
         if (!stage.outputs().isEmpty()) {
@@ -145,6 +147,21 @@ final class TaskAttempt implements TaskHost {
         }
         register(output);
         return new Report.MapDone(id, output.digest(), counters, manifest);
+    }
+
+    private void countShuffles(MapOutput output, Map<String, Long> counters) {
+        for (int i = 0; i < Math.min(stage.sends().size(), ShuffleCounters.MAX_SHUFFLES); i++) {
+            Shuffle shuffle = stage.sends().get(i);
+            int first = stage.firstSegment(shuffle);
+            long records = 0;
+            long bytes = 0;
+            for (MapOutput.Segment segment : output.segments().subList(first, first + shuffle.partitions())) {
+                records += segment.records();
+                bytes += segment.length();
+            }
+            counters.put(ShuffleCounters.records(i), records);
+            counters.put(ShuffleCounters.bytes(i), bytes);
+        }
     }
 
     private static long records(List<CheckedEmitter<Object, Object>> emitters) {

@@ -1,0 +1,29 @@
+package io.rondo.jobmaster.client.protocol;
+
+/**
+ * Names the counters of what a task has sent to each of its stage's shuffles, after folding: {@code
+ * rondo.shuffle-1-records}, {@code rondo.shuffle-2-records} and so on.
+ */
+public final class ShuffleCounters {
+    /** Later shuffles of a stage are not counted, since the engine's counters are limited in number. */
+    public static final int MAX_SHUFFLES = 8;
+
+    private static final String PREFIX = "rondo.shuffle-";
+
+    private ShuffleCounters() {}
+
+    /** @param shuffle counts the stage's shuffles from 0 */
+    public static String records(int shuffle) {
+        return PREFIX + (shuffle + 1) + "-records";
+    }
+
+    /** @param shuffle counts the stage's shuffles from 0 */
+    public static String bytes(int shuffle) {
+        return PREFIX + (shuffle + 1) + "-bytes";
+    }
+
+    /** Whether a counter is one of these. Their sums over several stages mean nothing. */
+    public static boolean include(String name) {
+        return name.startsWith(PREFIX);
+    }
+}
