@@ -157,7 +157,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
         if (longest.ended() == 0) {
             return "No task has run.";
         }
-        StringBuilder text = new StringBuilder("The longest stage is " + longest.name() + ", with "
+        StringBuilder text = new StringBuilder("The longest stage is " + job.label(longest.number()) + ", with "
                 + duration(longest.span()) + " of the job's " + duration(job.millis()) + ".");
         WorkKind most =
                 Collections.max(List.of(WorkKind.values()), Comparator.comparingLong(kind -> kind.millis(longest)));

@@ -17,4 +17,16 @@ public record JobProfile(
         long millis,
         List<StageProfile> stages,
         Timeline timeline,
-        Optional<AttemptRun> firstFailure) {}
+        Optional<AttemptRun> firstFailure) {
+    /** The submission's stage with this number; empty for commit work. */
+    public Optional<StageSpec> spec(int stage) {
+        return submission.stages().stream()
+                .filter(spec -> spec.number() == stage)
+                .findFirst();
+    }
+
+    /** The {@linkplain StageSpec#label label} of the stage with this number; commit work has only a name. */
+    public String label(int stage) {
+        return spec(stage).map(StageSpec::label).orElseGet(() -> StageKind.nameOf(stage));
+    }
+}

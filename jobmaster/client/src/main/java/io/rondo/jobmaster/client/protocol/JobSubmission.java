@@ -2,6 +2,7 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.plan.io.Passwords;
@@ -74,6 +75,15 @@ public record JobSubmission(
 
     public static final int MAX_TASKS = JobLimits.MAX_TASKS;
 
+    /** A submission must fit into one entry of the journal, together with the entry's other data. */
+    public static final int MAX_BYTES = 48_000;
+
+    /** Room for what the master adds: the job's id, and the name and serial number in a certificate. */
+    private static final int MASTER_BYTES = 1_000;
+
+    /** The limits on the steps in each stage's description, tried in this order. */
+    private static final List<Integer> DESCRIBED_STEPS = List.of(32, 8, 2);
+
     /** Jobs with equal jars and equal values of this setting may share their classes, and so their static fields. */
     public static final String SHARED_CLASSES = "rondo.shared-classes";
 
@@ -87,6 +97,26 @@ public record JobSubmission(
 
     /** The same submission in the name of a person, who has shown the certificate with this serial number. */
     public JobSubmission by(String person, String serial) {
+        return with(person, serial, stages);
+    }
+
+    /** The same submission with as much of its stages' descriptions as fits, so that they never get a job refused. */
+    public JobSubmission fitted() {
+        return DESCRIBED_STEPS.stream()
+                .map(this::withSteps)
+                .filter(cut -> Wire.of(JobSubmission.class).encode(cut).length <= MAX_BYTES - MASTER_BYTES)
+                .findFirst()
+                .orElseGet(() -> withSteps(0));
+    }
+
+    private JobSubmission withSteps(int max) {
+        return with(
+                user,
+                submitterSerial,
+                stages.stream().map(stage -> stage.withSteps(max)).toList());
+    }
+
+    private JobSubmission with(String person, String serial, List<StageSpec> specs) {
         return new JobSubmission(
                 submission,
                 name,
@@ -98,7 +128,7 @@ public record JobSubmission(
                 reduceTasks,
                 outputs,
                 settings,
-                stages,
+                specs,
                 serial);
     }
 

@@ -4,13 +4,16 @@ import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Translates between the stages of a plan and the numbers by which ids and the master name them. */
 public final class StageNumbers {
+    private final StageGraph graph;
     private final List<Stage> stages;
     private final List<Integer> numbers = new ArrayList<>();
 
     public StageNumbers(StageGraph graph) {
+        this.graph = graph;
         this.stages = graph.stages();
         int[] counts = new int[StageKind.values().length];
         for (Stage stage : stages) {
@@ -27,8 +30,9 @@ public final class StageNumbers {
         return stages.get(numbers.indexOf(number));
     }
 
-    /** The stages as a submission has them. */
+    /** The stages as a submission has them, with their whole descriptions. */
     public List<StageSpec> specs() {
+        StageDescriber describer = new StageDescriber(graph, this);
         return stages.stream()
                 .map(stage -> new StageSpec(
                         of(stage),
@@ -36,7 +40,8 @@ public final class StageNumbers {
                         stage.tasks(),
                         numbers(stage.reads()),
                         numbers(stage.awaits()),
-                        !stage.outputs().isEmpty()))
+                        !stage.outputs().isEmpty(),
+                        Optional.of(describer.describe(stage))))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.plan.stage.JobLimits;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A stage as the master knows it. Its tasks leave a map output at their worker if another stage reads or awaits it,
@@ -13,13 +14,54 @@ import java.util.List;
  * @param awaits the stages that must be complete before a task starts: planning stages, and those whose map outputs
  *     each task may fetch as a whole
  * @param writes whether its tasks may write to the job's outputs, and so end with a manifest
+ * @param description empty if the client made none, or the submission had no room for it
  */
 public record StageSpec(
-        int number, String steps, int tasks, List<Integer> reads, List<Integer> awaits, boolean writes) {
+        int number,
+        String steps,
+        int tasks,
+        List<Integer> reads,
+        List<Integer> awaits,
+        boolean writes,
+        Optional<StageDescription> description) {
     public static final int MAX_STAGES = JobLimits.MAX_STAGES;
+
+    /** A stage without a description. */
+    public StageSpec(int number, String steps, int tasks, List<Integer> reads, List<Integer> awaits, boolean writes) {
+        this(number, steps, tasks, reads, awaits, writes, Optional.empty());
+    }
 
     public StageKind kind() {
         return StageKind.of(number);
+    }
+
+    /** As in the names of its attempts: {@code reduce2}. */
+    public String name() {
+        return StageKind.nameOf(number);
+    }
+
+    /** Its description, or one without steps. */
+    public StageDescription described() {
+        return description.orElse(StageDescription.NONE);
+    }
+
+    /** Its name and what it does: {@code map2 (read orders.csv → top, Sales.java:22-26)}. */
+    public String label() {
+        return described().steps().isEmpty()
+                ? name()
+                : name() + " (" + described().summary() + ")";
+    }
+
+    /** The same stage with at most this many steps in its description, or without one for 0. */
+    StageSpec withSteps(int max) {
+        return new StageSpec(
+                number,
+                steps,
+                tasks,
+                reads,
+                awaits,
+                writes,
+                max == 0 ? Optional.empty() : description.map(all -> all.limitedTo(max)));
     }
 
     /** The stages of a job with one shuffle, or with none if there are no reduces. */

@@ -71,17 +71,18 @@ public final class JobPreparation {
         String submission = UUID.randomUUID().toString();
         String jobFile = JobSubmission.fileOf(submission);
         return new JobSubmission(
-                submission,
-                job.plan().name(),
-                request.user(),
-                new ProgramCode(request.program().program().getClass().getName(), request.arguments(), code),
-                job.plan().fingerprint(),
-                jobFile,
-                job.splits().size(),
-                Math.toIntExact(job.reducers()),
-                job.outputs().stream().map(JobPreparation::target).toList(),
-                job.settings(),
-                new StageNumbers(job.graph()).specs());
+                        submission,
+                        job.plan().name(),
+                        request.user(),
+                        new ProgramCode(request.program().program().getClass().getName(), request.arguments(), code),
+                        job.plan().fingerprint(),
+                        jobFile,
+                        job.splits().size(),
+                        Math.toIntExact(job.reducers()),
+                        job.outputs().stream().map(JobPreparation::target).toList(),
+                        job.settings(),
+                        new StageNumbers(job.graph()).specs())
+                .fitted();
     }
 
     private static OutputTarget target(PlannedOutput output) {

@@ -31,7 +31,7 @@ final class JobMemory {
 
     private static final long STAGE_BYTES = 400;
 
-    /** An entry in the lists of stages that a stage reads and awaits. */
+    /** An entry in the lists of stages that a stage reads and awaits, or in those of its description. */
     private static final long EDGE_BYTES = 40;
 
     /** A submitter's own jobs count an eighth more, so that one person's flood leaves room for the jobs of others. */
@@ -155,7 +155,10 @@ final class JobMemory {
                 + job.stages().stream()
                         .mapToLong(stage -> STAGE_BYTES
                                 + EDGE_BYTES
-                                        * (stage.reads().size() + stage.awaits().size()))
+                                        * (stage.reads().size()
+                                                + stage.awaits().size()
+                                                + stage.described().feeds().size()
+                                                + stage.described().steps().size()))
                         .sum();
     }
 }

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 
 /** Refuses a submission that the master cannot store or run, with a message for the submitter. */
 final class SubmissionRules {
-    /** A submission must fit into one entry of the journal, together with the entry's other data. */
-    static final int MAX_BYTES = 48_000;
+    static final int MAX_BYTES = JobSubmission.MAX_BYTES;
 
     /** The store's limit for the owner of a file. */
     private static final int MAX_USER = 255;
@@ -109,6 +108,10 @@ final class SubmissionRules {
         return Stream.of(jar.kind(), jar.name(), jar.sha256(), jar.uri());
     }
 
+    private static Stream<String> texts(StageSpec stage) {
+        return Stream.concat(Stream.of(stage.steps()), stage.described().texts());
+    }
+
     static int encodedBytes(JobRecord record) {
         return RECORDS.encode(record).length;
     }
@@ -143,7 +146,7 @@ final class SubmissionRules {
                 "the list of outputs",
                 bytes(submission.outputs().stream().flatMap(output -> Stream.of(output.name(), output.uri()))),
                 "the list of stages",
-                bytes(submission.stages().stream().map(StageSpec::steps)),
+                bytes(submission.stages().stream().flatMap(SubmissionRules::texts)),
                 "the settings",
                 bytes(Stream.concat(submission.settings().keySet().stream(), submission.settings().values().stream())),
                 "names",
