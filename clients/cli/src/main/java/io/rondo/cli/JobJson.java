@@ -162,6 +162,7 @@ final class JobJson {
         fields.with(
                 "attempts", details.attempts().stream().map(JobJson::attempt).toList());
         fields.with("moreAttempts", details.unnamed());
+        fields.with("plan", new StageReport(submission.stages()).json());
         return fields.toString();
     }
 

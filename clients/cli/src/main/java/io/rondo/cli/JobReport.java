@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.plan.CounterNames;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -155,6 +156,11 @@ final class JobReport {
         if (ShownStages.several(status)) {
             text.append("\nstages:");
             status.stages().forEach(stage -> text.append(line(stage)));
+        }
+        List<StageSpec> stages = details.submission().stages();
+        if (stages.stream().anyMatch(stage -> stage.description().isPresent())) {
+            text.append("\nplan:\n")
+                    .append(new StageReport(stages).text().indent(2).stripTrailing());
         }
         text.append("\nattempts:");
         if (details.unnamed() > 0) {

@@ -16,6 +16,7 @@ import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
 import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.plan.Plans;
 import java.net.URLClassLoader;
@@ -66,6 +67,7 @@ public final class SubmitCommand extends Command {
         options.addOption(
                 option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
+        options.addOption(option("explain", null, "print the job's stages with the program's lines, and run nothing"));
         options.addOption(option("quiet", null, "print nothing but errors"));
 
         options.addOption(option(
@@ -129,6 +131,18 @@ public final class SubmitCommand extends Command {
             } else {
                 checkProgram(LoadedProgram.asProgram(type), line, words);
             }
+            if (line.hasOption("explain")) {
+                Settings settings = SettingOptions.with(engine);
+                Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
+                JobRequest request = JobRequest.of(
+                        new LoadedProgram(program, loader),
+                        words.arguments(),
+                        paths(line, "files"),
+                        job,
+                        settings,
+                        false);
+                return print(spark ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
+            }
             Engine opened = spark
                     ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine))
                     : open(SettingOptions.with(engine));
@@ -160,7 +174,10 @@ public final class SubmitCommand extends Command {
                             + " --master names Spark's cluster.",
                     null);
         }
-        if (line.hasOption("master") && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
+        boolean startsNoSpark = spark && line.hasOption("explain");
+        if (line.hasOption("master")
+                && !startsNoSpark
+                && !line.getOptionValue("master").equals(System.getProperty("spark.master"))) {
             throw new UsageException(
                     spark
                             ? "Give --master once, and to spark-submit before the jar."
@@ -184,6 +201,12 @@ public final class SubmitCommand extends Command {
 
     /** Which arguments a workflow ignores is known only when it has ended, so misplaced options are told by name. */
     private void checkWorkflow(CommandLine line, Arguments words) {
+        if (line.hasOption("explain")) {
+            throw new UsageException(
+                    "A workflow makes its jobs while it runs, so --explain has no stages to show. Explain one of its"
+                            + " programs, or run it on a cluster: bin/jobs show JOB has the stages of each job.",
+                    null);
+        }
         if (line.hasOption("detach")) {
             throw new UsageException(
                     "A workflow runs in this process and ends with it, so it cannot have --detach.", null);

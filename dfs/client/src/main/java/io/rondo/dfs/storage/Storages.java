@@ -26,15 +26,23 @@ public final class Storages {
         return new Storages(new LocalStorage(), others);
     }
 
+    /** All storages but Rondo's store. */
+    public static Storages withoutStore() {
+        return new Storages();
+    }
+
     private Storages(Storage local, Function<String, Storage> others) {
         this.others = others;
         add(local);
     }
 
     public Storages(FileStore store) {
-        this(new LocalStorage(), scheme -> null);
-
+        this();
         add(new RondoStorage(store));
+    }
+
+    private Storages() {
+        this(new LocalStorage(), scheme -> null);
         ServiceLoader.load(Storage.class, Storages.class.getClassLoader()).forEach(this::add);
     }
 

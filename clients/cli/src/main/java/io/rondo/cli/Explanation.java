@@ -1,0 +1,65 @@
+package io.rondo.cli;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.client.engine.Engine;
+import io.rondo.command.Printout;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.Storage;
+
+/** {@code bin/submit --explain}: plans a job as for a run and prints its stages. It starts and writes nothing. */
+final class Explanation {
+    private Explanation() {}
+
+    /** A cluster that the settings name is asked for the sizes of the inputs. */
+    static Printout of(JobRequest request, Settings settings) {
+        if (!settings.has(SettingKey.CLUSTER)) {
+            return withoutCluster(request);
+        }
+        try (Engine cluster = ClusterEngine.connect(settings)) {
+            return printout(new JobPlanner(cluster::storage, cluster.paths()), request);
+        }
+    }
+
+    /** For a job in this process or on Spark. */
+    static Printout withoutCluster(JobRequest request) {
+        Storages storages = Storages.withoutStore();
+        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request);
+    }
+
+    private static Storage outsideStore(String uri, Storages storages) {
+        if (StoreUri.isInStore(uri)) {
+            throw RondoException.user(
+                    "input-missing", "The input " + uri + " is in a cluster's store. Name the cluster with --cluster.");
+        }
+        return storages.of(uri);
+    }
+
+    private static Printout printout(JobPlanner planner, JobRequest request) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(request.program().loader());
+        try {
+            StageGraph graph = planner.stages(request);
+            StageReport report = new StageReport(new StageNumbers(graph).specs());
+            String name = graph.plan().name();
+            return Printout.done(
+                    ControlCharacters.escaped(name) + " has "
+                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text(),
+                    new JsonObject().with("name", name).with("plan", report.json()));
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+}

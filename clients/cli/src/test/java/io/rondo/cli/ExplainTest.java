@@ -1,0 +1,123 @@
+package io.rondo.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.command.ExitCode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/submit --explain}. */
+class ExplainTest {
+    private static final String SOURCE = """
+        import io.rondo.api.*;
+        public class Count implements Program {
+            public void define(Plan plan, Args args) {
+                plan.read(Text.lines(args.get(0)))
+                    .filter(line -> { throw new IllegalStateException("it has run"); })
+                    .groupBy(String::length)
+                    .count()
+                    .write(Text.table(args.get(1)));
+            }
+        }
+        class Rounds implements io.rondo.client.Workflow {
+            public void run(io.rondo.client.Jobs jobs, Args args) { throw new IllegalStateException("it has run"); }
+        }
+        """;
+
+    @TempDir
+    static Path directory;
+
+    @TempDir
+    Path data;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        Path source = Files.writeString(directory.resolve("Count.java"), SOURCE);
+        String classPath = System.getProperty("java.class.path");
+        tool("javac", "-proc:none", "-cp", classPath, "-d", directory + "/classes", source.toString());
+        tool("jar", "cf", directory + "/count.jar", "-C", directory + "/classes", ".");
+    }
+
+    private static void tool(String name, String... words) {
+        assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, words));
+    }
+
+    private String explain(ExitCode exit, String program, Object input, String... options) {
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--explain", directory + "/count.jar", program, input.toString(), data + "/out"));
+        PrintStream before = System.out;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
+        try {
+            assertEquals(exit, new SubmitCommand().execute(words.toArray(new String[0])));
+        } finally {
+            System.setOut(before);
+        }
+        return out.toString(StandardCharsets.UTF_8).replace(data + "/", "");
+    }
+
+    private Path input(String name) throws IOException {
+        return Files.writeString(data.resolve(name), "a\n");
+    }
+
+    @Test
+    void printsTheStagesWithTheirLinesAndLeavesNothing() throws IOException {
+        Path input = input("in");
+        assertEquals("""
+            Count has 2 stages.
+            map: 1 task
+              Count.java:4  read in
+              Count.java:5  filter
+              Count.java:6  groupBy
+              Count.java:7  count (to shuffle)
+            reduce: 3 tasks; reads map
+              Count.java:7  count
+              Count.java:8  write out
+            """, explain(ExitCode.SUCCEEDED, "Count", input, "-Drondo.reducers=3"));
+        try (Stream<Path> files = Files.list(data)) {
+            assertEquals(List.of(input), files.toList());
+        }
+    }
+
+    @Test
+    void needsNeitherSparkNorAFreeOutput() throws IOException {
+        Path input = input("in");
+        String plain = explain(ExitCode.SUCCEEDED, "Count", input);
+        Files.createDirectory(data.resolve("out"));
+        assertEquals(plain, explain(ExitCode.SUCCEEDED, "Count", input, "--engine=spark", "--master=yarn"));
+    }
+
+    @Test
+    void printsADocument() throws IOException {
+        String document = explain(ExitCode.SUCCEEDED, "Count", input("in"), "--json");
+        assertTrue(document.startsWith("{\"name\":\"Count\",\"plan\":[{\"name\":\"map\",\"tasks\":1,"), document);
+        assertTrue(
+                document.contains("{\"step\":\"write\",\"names\":[\"out\"],\"moreNames\":0,\"note\":\"\","
+                        + "\"file\":\"Count.java\",\"line\":8}"),
+                document);
+    }
+
+    @Test
+    void aPathCannotForgeALine() throws IOException {
+        assertTrue(explain(ExitCode.SUCCEEDED, "Count", input("a\nb")).contains("read a\\nb\n"));
+    }
+
+    @Test
+    void refusesWhatItCannotPlan() {
+        assertTrue(explain(ExitCode.BAD_USE, "Count", data + "/none", "--json").contains("input-missing"));
+        assertTrue(explain(ExitCode.BAD_USE, "Count", "rondo:/in", "--json").contains("with --cluster"));
+        assertTrue(explain(ExitCode.BAD_USE, "Rounds", "in", "--json").contains("bin/jobs show"));
+    }
+}
