@@ -11,6 +11,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.text.Quantities;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.examples.Sales;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
@@ -28,7 +29,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PagesInBrowserTest {
     private static final int TASKS = Integer.getInteger("rondo.tasks", 100_000);
-    private static final int WIDE = 1_200;
+    private static final int WIDE = 1_280;
     private static final int PHONE = 375;
     private static final Closer CLOSER = new Closer();
     private static Browser browser;
@@ -110,12 +113,18 @@ class PagesInBrowserTest {
         }
     }
 
-    private static String runFailing(String name, String line) throws IOException {
-        byte[] input = ("12\n" + line + "\n").getBytes(StandardCharsets.UTF_8);
-        try (FileStore.StoreOutput out = cluster.store().create("/prices.txt", true)) {
+    /** Returns the file's URI. */
+    private static String store(String name, String text) throws IOException {
+        byte[] input = text.getBytes(StandardCharsets.UTF_8);
+        try (FileStore.StoreOutput out = cluster.store().create("/" + name, true)) {
             out.write(input, 0, input.length);
         }
-        return cluster.outcome(TestJob.of(ShownJobs.Failing.class, "rondo:/prices", "rondo:/prices.txt", name)
+        return "rondo:/" + name;
+    }
+
+    private static String runFailing(String name, String file, String line) throws IOException {
+        String input = store(file, "12\n" + line + "\n");
+        return cluster.outcome(TestJob.of(ShownJobs.Failing.class, "rondo:/prices", input, name)
                         .setting("db.password", "hunter2"))
                 .job();
     }
@@ -123,15 +132,71 @@ class PagesInBrowserTest {
     @Test
     @Order(1)
     void aFailedJobShowsItsFailureAndLeadsToTheLog() throws IOException {
-        browser.open(site + "/jobs/" + runFailing("Import prices", "4,99"));
+        browser.open(site + "/jobs/" + runFailing("Import prices", "prices.txt", "4,99"));
         assertShows("#failure", "NumberFormatException");
         assertShows("#failure", "prices.txt");
         assertShows("#settings", "db.password***");
+        assertShows("#graph g.failed", "read rondo:/prices.txt");
+        assertShows("#graph g.failed", "map Prices ShownJobs.java:");
         browser.await("#timeline rect.failed");
         inspect("failed");
         browser.click("#failure a");
         browser.await("//*[@id='log'][contains(., 'parsing 4,99')]");
+        assertShows("#steps", "map Prices ShownJobs.java:");
         inspect("attempt");
+    }
+
+    @Test
+    @Order(2)
+    void theGraphOfAJoinLeadsToItsProgramAndCountsWhatFlows() throws IOException {
+        String customers = store("customers.csv", "id,name,country\n" + lines(200, i -> i + ",n" + i + ",c" + i % 4));
+        String orders = store("orders.csv", "customer,amount\n" + lines(5_000, i -> i % 200 + "," + i));
+        String job = cluster.run(TestJob.of(Sales.class, orders, customers, "rondo:/sales", "rondo:/top"))
+                .job();
+        browser.open(site + "/jobs/" + job);
+        assertShows("#graph .stage", "read rondo:/customers.csv Sales.java:");
+        assertShows("#graph .edge:has(.broadcast)", "map2 gets a broadcast from map: 200 records");
+        assertShows("#graph .skipped", "join (sort-merge)");
+        assertShows("#graph .lines", "broadcast: each task reads all");
+        assertShows("#graph details", "shuffle from map2: 4 records");
+        assertShows("#reduce2 h2", "top → write rondo:/top Sales.java:");
+        assertShows("#timeline .legend", "map2 (read rondo:/orders.csv → top, Sales.java:");
+        assertGraphFits(5);
+        assertEquals(0, browser.count("#graph svg.graph + small"), "all edges are drawn");
+        inspect("sales");
+    }
+
+    @Test
+    @Order(2)
+    void aLargeGraphFitsEachWindow() throws IOException {
+        cluster.jobs()
+                .changeQueues(new QueueProtocol.ChangeQueues(
+                        List.of(QueueRule.parse(List.of("held", "limit=0"))), List.of(), false));
+        String job = cluster.submit(
+                TestJob.of(ShownJobs.Branching.class, "rondo:/branches").setting("rondo.queue", "held"));
+        browser.open(site + "/jobs/" + job);
+        assertGraphFits(cluster.jobs().status(job).stages().size());
+        inspect("branches");
+        cluster.jobs().kill(job, "Its graph was seen.");
+    }
+
+    private static String lines(int count, IntFunction<String> line) {
+        return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Each stage is shown once, within the window and large enough to read, and its text stays above its bar. */
+    private static void assertGraphFits(int stages) throws IOException {
+        for (int width : List.of(PHONE, 800, 1_000, WIDE)) {
+            browser.screen(width, 900, "light");
+            int good = browser.evaluate("""
+                    [...document.querySelectorAll('#graph .node')].filter(node => {
+                      const box = node.getBoundingClientRect();
+                      const text = node.parentNode.querySelector('.stage p:last-child').getBoundingClientRect();
+                      const bar = node.parentNode.querySelector('.track').getBoundingClientRect();
+                      return box.left >= 0 && box.right <= innerWidth && box.width >= 230 && text.bottom <= bar.top;
+                    }).length""").asInt();
+            assertEquals(stages, good, "at " + width);
+        }
     }
 
     @Test
@@ -141,7 +206,9 @@ class PagesInBrowserTest {
                 + cluster.run(TestJob.of(ShownJobs.Skewed.class, "rondo:/totals"))
                         .job());
         assertShows("#why", "A large partition");
-        assertEquals(3, browser.count("#graph .node"));
+        assertShows("#why", "Stage: reduce (reduce Totals → count, ShownJobs.java:");
+        assertEquals(3, browser.count("#graph .wide .node"));
+        assertShows("#graph .edge", "1,200 records");
         inspect("skewed");
         String task = browser.text("#why").replaceFirst(".*?Task (\\d) of stage reduce .*", "$1");
         browser.click("#reduce h2 a");
@@ -258,7 +325,7 @@ class PagesInBrowserTest {
     @Test
     @Order(7)
     void theKeyboardFindsAJobWhoseMarkupStaysText() throws IOException {
-        runFailing(ShownJobs.MARKUP, ShownJobs.MARKUP);
+        runFailing(ShownJobs.MARKUP, ShownJobs.MARKUP, ShownJobs.MARKUP);
         browser.open(site);
         browser.type("/<IMG" + Browser.ENTER);
         browser.await("input[value='<IMG']");
@@ -266,6 +333,7 @@ class PagesInBrowserTest {
         browser.type("j" + Browser.ENTER);
         assertShows("#failure", ShownJobs.MARKUP);
         assertShows("h1", ShownJobs.MARKUP);
+        assertShows("#graph details", ShownJobs.MARKUP);
         inspect("markup");
         String background = "getComputedStyle(document.body).backgroundColor";
         String light = browser.evaluate(background).asText();

@@ -80,6 +80,20 @@ final class ShownJobs {
         }
     }
 
+    /** Counts one input in four ways, and joins the counts. */
+    static final class Branching implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            var numbers = plan.read(Range.of(100, 1)).map(Ones.class);
+            var joined = numbers.fold(Long::sum);
+            for (long divisor : new long[] {2, 3, 5}) {
+                var counts = numbers.groupBy((Long one) -> one % divisor).count();
+                joined = joined.keyBy((Long sum) -> sum).join(counts, Long::sum);
+            }
+            joined.write(Text.table(args.get(0)));
+        }
+    }
+
     /** Has as many maps as its second argument says. */
     static final class Wide implements Program {
         @Override

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -124,11 +125,17 @@ public final class Widgets {
 
     /** A choice among values, of which the empty one is shown as "all". */
     public static Html select(String label, String parameter, String chosen, Stream<String> values) {
+        return select(label, parameter, chosen, values, UnaryOperator.identity());
+    }
+
+    /** The same with a text for each value. */
+    public static Html select(
+            String label, String parameter, String chosen, Stream<String> values, UnaryOperator<String> texts) {
         return tag(
                 "label",
                 label,
                 tag("select", values.map(value -> {
-                            Html option = tag("option", value.isEmpty() ? "all" : value)
+                            Html option = tag("option", value.isEmpty() ? "all" : texts.apply(value))
                                     .with("value", value);
                             return value.equalsIgnoreCase(chosen) ? option.with("selected", "") : option;
                         }))

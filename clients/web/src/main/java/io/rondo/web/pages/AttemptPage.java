@@ -14,6 +14,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
 import io.rondo.web.html.Page;
@@ -35,7 +36,8 @@ final class AttemptPage {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        JobStatus status = client.status(job);
+        JobProfile profile = client.profile(job);
+        JobStatus status = profile.status();
         List<AttemptRun> task = client.attempts(new AttemptQuery(
                         job,
                         parts.group(1),
@@ -68,8 +70,15 @@ final class AttemptPage {
                                 attempt.message().isEmpty()
                                         ? null
                                         : section("failure", "Why it ended", tag("pre", attempt.message()))),
+                        tag(
+                                "div",
+                                profile.spec(attempt.id().stage())
+                                        .map(stage -> section(
+                                                "steps",
+                                                "Steps of stage " + stage.name(),
+                                                StepList.whole(stage).html()))),
                         log(client, attempt.id(), whole),
-                        section("attempts", "Attempts of this task", AttemptListPage.attempts(task, status)),
+                        section("attempts", "Attempts of this task", AttemptListPage.attempts(task, profile)),
                         section("counters", "Counters", JobPage.counters(attempt.counters()))));
     }
 

@@ -51,7 +51,7 @@ final class JobListPage {
                 form(
                         Area.JOBS.url(),
                         field("Name", "name", given.text("name")),
-                        field("Person", "user", filter.user()),
+                        field("User", "user", filter.user()),
                         select(
                                 "State",
                                 "state",
@@ -89,7 +89,7 @@ final class JobListPage {
     static Html jobs(List<JobStatus> jobs, String ifEmpty) {
         long now = Clock.SYSTEM.millis();
         return table(
-                List.of("Job", "State", "Person", "Queue", "Submitted", "#Time", "Tasks"),
+                List.of("Job", "State", "User", "Queue", "Submitted", "#Time", "Tasks"),
                 jobs.stream()
                         .map(job -> row(
                                 row(

@@ -25,6 +25,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.plan.CounterNames;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
@@ -44,6 +45,8 @@ record JobPage(JobProfile job) {
         boolean waited =
                 diagnosis.findings().stream().anyMatch(finding -> finding.cause() == Finding.Cause.WAITING_FOR_SLOTS);
         JobStatus status = job.status();
+        Map<String, Long> totals = new TreeMap<>(status.counters());
+        totals.keySet().removeIf(ShuffleCounters::include); // the graph has them
         return Page.of(
                 Area.JOBS,
                 status.name() + " " + status.job(),
@@ -60,7 +63,7 @@ record JobPage(JobProfile job) {
                         fact("Tasks", JobListPage.progress(status)),
                         fact("Submitted", time(status.submitted())),
                         fact(
-                                "Person · queue",
+                                "User · queue",
                                 link(Area.JOBS.url().with("user", status.user()), status.user()),
                                 " · ",
                                 link(Area.QUEUES.url(), status.queue()))),
@@ -89,7 +92,7 @@ record JobPage(JobProfile job) {
                 tag("div", StageSection.all(job)),
                 tag(
                         "div.halves",
-                        section("counters", "Counters", counters(status.counters())),
+                        section("counters", "Counters", counters(totals)),
                         section("settings", "Program and settings", settings())));
     }
 
@@ -107,6 +110,9 @@ record JobPage(JobProfile job) {
                                 "p",
                                 "The first failure was that of ",
                                 link(Routes.attempt(first.id()), first.id().name()),
+                                failure == null
+                                        ? " in stage " + job.label(first.id().stage())
+                                        : "",
                                 " on ",
                                 first.worker(),
                                 ", after ",
@@ -127,6 +133,9 @@ record JobPage(JobProfile job) {
                 "failure",
                 isEmpty(failure.user()) ? "Why it failed" : "Killed by " + failure.user(),
                 tag("pre.failed", failure.message()),
+                ShownStage.all(job).stream()
+                        .filter(ShownStage::failed)
+                        .map(stage -> tag("p", "Stage: ", stage.spec().label())),
                 isEmpty(failure.where()) ? null : tag("p", "Where: ", tag("code", failure.where())),
                 attempt.isEmpty()
                         ? null
@@ -147,11 +156,11 @@ record JobPage(JobProfile job) {
                 job.status().state().isFinal()
                         ? "Why it took " + duration(job.millis())
                         : "Where the time has gone so far",
-                diagnosis.findings().stream().map(JobPage::finding),
+                diagnosis.findings().stream().map(this::finding),
                 tag("p", diagnosis.summary(), diagnosis.findings().isEmpty() ? " Nothing else stands out." : ""));
     }
 
-    private static Html finding(Finding finding) {
+    private Html finding(Finding finding) {
         boolean ofStage = !finding.stage().isEmpty()
                 && finding.cause() != Finding.Cause.SLOW_WORKER
                 && finding.cause() != Finding.Cause.WASTED_ATTEMPTS;
@@ -165,6 +174,10 @@ record JobPage(JobProfile job) {
                         link(
                                 Url.anchor(ofStage ? finding.stage() : "timeline"),
                                 ofStage ? "See the stage" : "See the timeline")),
+                job.submission().stages().stream()
+                        .filter(stage -> stage.name().equals(finding.stage())
+                                && stage.description().isPresent())
+                        .map(stage -> tag("p", tag("b", "Stage: "), stage.label())),
                 tag("p", tag("b", "What to change: "), finding.advice()));
     }
 

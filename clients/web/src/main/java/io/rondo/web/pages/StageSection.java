@@ -28,21 +28,23 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /** How time, bytes and records are spread over the tasks of a stage, and which work took the time. */
-record StageSection(JobProfile job, StageProfile stage) {
+record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
     private static final int MAX_STAGES = 30;
     private static final int CHART_HEIGHT = 64;
     private static final int MIN_COLUMNS = 8;
 
     static List<Html> all(JobProfile job) {
-        List<StageProfile> measured = job.stages().stream()
-                .filter(stage -> stage.finished() > 0 && StageKind.of(stage.number()) != StageKind.PLAN)
+        List<ShownStage> measured = ShownStage.all(job).stream()
+                .filter(stage -> stage.profile().finished() > 0 && stage.spec().kind() != StageKind.PLAN)
                 .toList();
         List<Html> sections = new ArrayList<>();
         measured.stream()
-                .sorted(Comparator.comparingLong(StageProfile::span).reversed())
+                .sorted(Comparator.comparingLong(
+                                (ShownStage stage) -> stage.profile().span())
+                        .reversed())
                 .limit(MAX_STAGES)
-                .sorted(Comparator.comparingInt(measured::indexOf))
-                .forEachOrdered(stage -> sections.add(new StageSection(job, stage).html()));
+                .sorted(Comparator.comparingInt(ShownStage::position))
+                .forEachOrdered(stage -> sections.add(new StageSection(job, stage, stage.profile()).html()));
         if (measured.size() > MAX_STAGES) {
             sections.add(tag(
                     "p",
@@ -56,9 +58,18 @@ record StageSection(JobProfile job, StageProfile stage) {
         long spills = stage.counter(AttemptRun.SPILLS);
         return section(
                 stage.name(),
-                row("Stage " + stage.name(), link(attempts().with("order", "longest"), "Longest attempts →")),
+                row(
+                        tag(
+                                "span",
+                                shown.title(),
+                                " ",
+                                tag("span.id", shown.spec().described().location())),
+                        link(attempts().with("order", "longest"), "Longest attempts →")),
                 tag(
                         "p.muted",
+                        "Stage ",
+                        stage.name(),
+                        " · ",
                         count(stage.finished(), "finished task"),
                         files == 0 ? "" : " · " + count(files, "file"),
                         " · ",
@@ -119,6 +130,13 @@ record StageSection(JobProfile job, StageProfile stage) {
                         fact("max", unit.apply(spread.max()))));
     }
 
+    /** Writing a map output is timed as spilling, though it is no spill. */
+    private String label(WorkKind kind) {
+        return kind == WorkKind.SPILLING && stage.counter(AttemptRun.SPILLS) == 0
+                ? "writing the shuffle"
+                : kind.label();
+    }
+
     private Html work() {
         List<Html> parts = new ArrayList<>();
         List<Html> keys = new ArrayList<>();
@@ -126,8 +144,8 @@ record StageSection(JobProfile job, StageProfile stage) {
         for (WorkKind kind : WorkKind.values()) {
             double share = kind.share(stage);
             if (share >= 0.005) {
-                parts.add(Svg.box("rect.c" + kind.ordinal(), left, share, 0, 10));
-                keys.add(legend("c" + kind.ordinal(), kind.label() + " " + percent(share)));
+                parts.add(Svg.box("rect.w" + kind.ordinal(), left, share, 0, 10));
+                keys.add(legend("w" + kind.ordinal(), label(kind) + " " + percent(share)));
                 left += share;
             }
         }

@@ -17,8 +17,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Draws a lane for each worker: a bar for each attempt if they are few, else their number over time. */
@@ -27,7 +29,17 @@ record TimelineChart(JobProfile job) {
     private static final int MAX_ROW_HEIGHT = 24;
     private static final int MAX_LANE_HEIGHT = 120;
     private static final int MAX_NAMED_STAGES = 10;
-    private static final int TICKS = 4;
+    private static final int MAX_TICKS = 6;
+    private static final int AXIS_HEIGHT = 16;
+
+    /** The distances of ticks below a day, in milliseconds. */
+    private static final List<Long> STEPS = Stream.of(
+                    LongStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500),
+                    LongStream.of(1, 2, 5, 10, 15, 30).map(TimeUnit.SECONDS::toMillis),
+                    LongStream.of(1, 2, 5, 10, 15, 30).map(TimeUnit.MINUTES::toMillis),
+                    LongStream.of(1, 2, 3, 6, 12).map(TimeUnit.HOURS::toMillis))
+            .flatMap(LongStream::boxed)
+            .toList();
 
     /** The shortest attempt must still be visible. */
     private static final double MIN_WIDTH = 0.004;
@@ -48,21 +60,16 @@ record TimelineChart(JobProfile job) {
                         Svg.chart(
                                 "Tasks that wait for a slot, over time",
                                 AREA_HEIGHT,
+                                grid(AREA_HEIGHT),
                                 area(timeline.waiting(), waiting, interval -> "other"))),
-                tag(
-                        "div.lane",
-                        tag("div"),
-                        tag(
-                                "div.axis",
-                                IntStream.rangeClosed(0, TICKS)
-                                        .mapToObj(tick ->
-                                                tag("span", tick == 0 ? "0" : duration(job.millis() * tick / TICKS))))),
+                tag("div.lane", tag("div"), axis()),
                 tag(
                         "p.legend",
                         job.stages().stream()
                                 .filter(stage -> stage.ended() > 0)
                                 .limit(MAX_NAMED_STAGES)
-                                .map(stage -> legend(StageGraphChart.tone(job, stage.number()), stage.name())),
+                                .map(stage ->
+                                        legend(StageGraphChart.tone(job, stage.number()), job.label(stage.number()))),
                         Stream.of("speculative", "failed", "lost", "cancelled")
                                 .map(kind -> tag("span.key", tag("i." + kind, mark(kind)), kind))),
                 detailed()
@@ -82,6 +89,39 @@ record TimelineChart(JobProfile job) {
                                 " the slowest ones and the last to finish are shown."));
     }
 
+    /** Round times from 0 on, without one so near to the end that its label would be cut. */
+    static List<Long> ticks(long millis) {
+        long day = TimeUnit.DAYS.toMillis(1);
+        long step = STEPS.stream()
+                .filter(round -> round * MAX_TICKS >= millis)
+                .findFirst()
+                .orElse((millis / MAX_TICKS / day + 1) * day);
+        return Stream.iterate(0L, tick -> tick <= 0.92 * millis, tick -> tick + step)
+                .toList();
+    }
+
+    private double share(long millis) {
+        return millis / Math.max(1.0, (double) job.millis());
+    }
+
+    private Stream<Html> grid(int height) {
+        return ticks(job.millis()).stream()
+                .map(tick -> tag("rect.track")
+                        .with("x", (float) (100 * share(tick)) + "%")
+                        .with("width", 1)
+                        .with("height", height));
+    }
+
+    private Html axis() {
+        return Svg.chart(
+                "The time since the submission",
+                AXIS_HEIGHT,
+                ticks(job.millis()).stream()
+                        .map(tick -> tag(tick == 0 ? "text" : "text.tick", tick == 0 ? "0" : duration(tick))
+                                .with("x", (float) (100 * share(tick)) + "%")
+                                .with("y", AXIS_HEIGHT - 3)));
+    }
+
     private boolean detailed() {
         return job.timeline().attempts().size() == job.timeline().allAttempts();
     }
@@ -99,6 +139,7 @@ record TimelineChart(JobProfile job) {
                 Svg.chart(
                         "The attempts of " + lane.worker() + " over time",
                         top + (int) (height * rows.size()),
+                        grid(top + (int) (height * rows.size())),
                         detailed()
                                 ? null
                                 : area(
@@ -164,7 +205,9 @@ record TimelineChart(JobProfile job) {
                                         .toLowerCase(Locale.ROOT)
                                         .replace('_', ' '),
                                 ", ",
-                                duration(attempt.millis())),
+                                duration(attempt.millis()),
+                                "\nStage ",
+                                job.label(attempt.id().stage())),
                         Svg.box(
                                 "rect.bar." + tone + (attempt.outcome() == Outcome.RUNNING ? ".unfinished" : ""),
                                 left,
