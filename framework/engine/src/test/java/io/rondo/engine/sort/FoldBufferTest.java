@@ -9,6 +9,9 @@ import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.engine.segment.TestSegments;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.shuffle.ShuffleShape;
 import java.io.ByteArrayOutputStream;
@@ -28,8 +31,11 @@ import org.junit.jupiter.api.Test;
 /** Values are folded into one entry for each key, for tables and arenas of any size. */
 class FoldBufferTest {
     private static <V> ShuffleShape<String, V> shape(Class<V> type, Combiner<V> fold) {
-        return new ShuffleShape<>(
-                Codecs.key(String.class), Codecs.value(type), Optional.of(fold), Optional.empty(), List.of(), 3);
+        return shape(Codecs.value(type), fold);
+    }
+
+    private static <V> ShuffleShape<String, V> shape(Codec<V> values, Combiner<V> fold) {
+        return new ShuffleShape<>(Codecs.key(String.class), values, Optional.of(fold), Optional.empty(), List.of(), 3);
     }
 
     /** Writes the buffer and folds its records into {@code sums}, as the merge of spills does. */
@@ -115,11 +121,36 @@ class FoldBufferTest {
         }
     }
 
+    /** In a job Kryo would encode a {@link Total}, but its module builds on this one. */
+    private static final class TotalCodec implements Codec<Total> {
+        private final Codec<Long> sums = Codecs.value(Long.class);
+
+        @Override
+        public void write(Total value, ByteOutput out) {
+            sums.write(value.sum, out);
+        }
+
+        @Override
+        public Total read(ByteInput in) {
+            return Total.of(sums.read(in));
+        }
+
+        @Override
+        public boolean ordered() {
+            return false;
+        }
+
+        @Override
+        public String name() {
+            return "total";
+        }
+    }
+
     /** Hadoop's combiners often return the same object for all keys, so users bring such code. */
     @Test
     void aCombinerThatReusesItsResultGivesEachKeyItsOwnTotal() throws IOException {
         Total reused = new Total();
-        ShuffleShape<String, Total> shape = shape(Total.class, (a, b) -> {
+        ShuffleShape<String, Total> shape = shape(new TotalCodec(), (a, b) -> {
             reused.sum = a.sum + b.sum;
             return reused;
         });

@@ -61,7 +61,7 @@ class MapOutputBuilderTest {
                     builder.emit("word", i);
                 }
             });
-            assertTrue(told.getStackTrace()[0].getClassName().startsWith("io.rondo.worker"), told::toString);
+            assertTrue(told.getStackTrace()[0].getClassName().startsWith("io.rondo.engine"), told::toString);
         }
         assertFalse(Files.exists(directory.resolve("map-output")));
     }
