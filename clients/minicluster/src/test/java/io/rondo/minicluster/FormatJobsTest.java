@@ -27,7 +27,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class FormatJobsTest {
     record Order(long orderId, String note) {}
 

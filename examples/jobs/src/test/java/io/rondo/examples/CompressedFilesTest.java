@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A job can read the compressed output of another, in the store and on the local file system. */
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class CompressedFilesTest {
     @TempDir
     Path directory;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each example on a minicluster and compares its result with one that is computed in another way. */
-@MiniClusterTest(workers = 2)
+@MiniClusterTest(workers = 2, shared = true)
 class ExamplesTest {
     @TempDir
     Path directory;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random jobs have the same output on a minicluster as in one thread, byte for byte. */
-@MiniClusterTest(workers = 2)
+@MiniClusterTest(workers = 2, shared = true)
 class OracleTest {
     private static final int JOBS = Integer.getInteger("rondo.oracle-jobs", 30);
 

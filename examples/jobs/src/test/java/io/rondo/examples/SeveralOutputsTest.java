@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job with two outputs in the store and two on the local file system publishes all of them or none. */
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class SeveralOutputsTest {
     @TempDir
     Path directory;

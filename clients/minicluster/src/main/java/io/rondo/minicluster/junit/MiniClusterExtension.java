@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Starts the cluster when the first test needs it and closes it after the last. */
 final class MiniClusterExtension implements ParameterResolver, AfterAllCallback {
-    private MiniCluster cluster;
+    private MiniCluster own;
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -24,13 +24,27 @@ final class MiniClusterExtension implements ParameterResolver, AfterAllCallback 
 
     @Override
     public synchronized Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        if (cluster == null) {
-            MiniClusterTest shape = context.getRequiredTestClass().getAnnotation(MiniClusterTest.class);
-            cluster = MiniCluster.start(MiniClusterSettings.small()
-                    .with(shape.masters(), shape.nodes(), shape.workers())
-                    .with(settings(shape.settings())));
+        MiniCluster found = cluster(context);
+        return parameter.getParameter().getType() == Rondo.class ? found.client() : found;
+    }
+
+    private MiniCluster cluster(ExtensionContext context) {
+        MiniClusterTest shape = context.getRequiredTestClass().getAnnotation(MiniClusterTest.class);
+        if (shape.shared()) { // annotations are equal if their values are
+            return context.getRoot()
+                    .getStore(ExtensionContext.Namespace.create(MiniClusterExtension.class))
+                    .getOrComputeIfAbsent(shape, MiniClusterExtension::start, MiniCluster.class);
         }
-        return parameter.getParameter().getType() == Rondo.class ? cluster.client() : cluster;
+        if (own == null) {
+            own = start(shape);
+        }
+        return own;
+    }
+
+    private static MiniCluster start(MiniClusterTest shape) {
+        return MiniCluster.start(MiniClusterSettings.small()
+                .with(shape.masters(), shape.nodes(), shape.workers())
+                .with(settings(shape.settings())));
     }
 
     private static Settings settings(String... given) {
@@ -48,9 +62,9 @@ final class MiniClusterExtension implements ParameterResolver, AfterAllCallback 
 
     @Override
     public synchronized void afterAll(ExtensionContext context) {
-        if (cluster != null) {
-            cluster.close();
-            cluster = null;
+        if (own != null) {
+            own.close();
+            own = null;
         }
     }
 }

@@ -23,4 +23,11 @@ public @interface MiniClusterTest {
 
     /** Settings of the engine for the cluster and all its jobs, each as {@code -D} has it: {@code rondo.slots=4}. */
     String[] settings() default {};
+
+    /**
+     * Whether the class shares its cluster with all others that set this and ask for the same daemons and settings.
+     * That saves a start for each class. The tests must then use paths of their own in the store, and must not stop
+     * daemons. The cluster is closed after the last test of the run, by JUnit 5.13 or newer.
+     */
+    boolean shared() default false;
 }

@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Records between the jobs of a workflow. */
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class StoredTest {
 
     private static Dataset<Long, Long> numbers(Plan plan, long count) {

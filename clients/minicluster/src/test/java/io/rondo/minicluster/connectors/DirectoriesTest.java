@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Outputs whose records go to the directories that a function names, and named outputs with a schema. */
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class DirectoriesTest {
     private static final List<String> NAMES = Arrays.asList(
             "country=NL",

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What random graphs do not reach: nulls, mutable values, huge groups and failures, on a cluster and in the local
  * runner.
  */
-@MiniClusterTest
+@MiniClusterTest(shared = true)
 class StepsTest {
     @TempDir
     Path directory;
