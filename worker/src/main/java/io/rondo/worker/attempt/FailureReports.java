@@ -27,7 +27,8 @@ final class FailureReports {
     private static final int MAX_MESSAGE_CHARS = 2_000;
 
     /** The engine's packages below {@code io.rondo}. Frames of other packages are the user's. */
-    private static final Set<String> ENGINE = Set.of("engine", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
+    private static final Set<String> ENGINE =
+            Set.of("engine", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
 
     private final String memoryAdvice;
 

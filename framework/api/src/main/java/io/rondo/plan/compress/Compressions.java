@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Finds compressions by their name, by a file's name or by its first bytes. Loads classes only if they are needed. */
@@ -27,6 +27,8 @@ public final class Compressions {
 
     private static final Pattern UNREADABLE = Pattern.compile(
             ".*\\.(lzo|lzo_deflate|lzma|lz|(txt|csv|tsv|json|xml|html|log)\\.br|tgz|tbz2?|txz|tzst|tar\\.(gz|bz2|zst|deflate|xz|lz4|snappy|lzo|br|z))");
+
+    private static final Map<String, Decompression> LOADED = new ConcurrentHashMap<>();
 
     private Compressions() {}
 
@@ -101,12 +103,18 @@ public final class Compressions {
         if (name.equals("gzip")) {
             return new Gzip();
         }
-        Map<String, Decompression> found = new TreeMap<>();
-        for (Decompression one : ServiceLoader.load(Decompression.class, Compressions.class.getClassLoader())) {
-            found.put(one.name(), one);
-        }
-        return Optional.ofNullable(found.get(name))
+        return Optional.ofNullable(LOADED.computeIfAbsent(name, Compressions::findService))
                 .orElseThrow(() -> new IllegalStateException(
                         "Nothing here reads or writes " + name + ". Put rondo-compression on the class path."));
+    }
+
+    /** Searches every jar of the class path. Returns null if none has the compression. */
+    private static Decompression findService(String name) {
+        for (Decompression one : ServiceLoader.load(Decompression.class, Compressions.class.getClassLoader())) {
+            if (one.name().equals(name)) {
+                return one;
+            }
+        }
+        return null;
     }
 }
