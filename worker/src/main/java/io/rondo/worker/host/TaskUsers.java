@@ -2,6 +2,7 @@ package io.rondo.worker.host;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +106,7 @@ public final class TaskUsers {
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .filter(Files::exists)
                 .forEach(entry -> needed.add(entry.toString()));
+        Integrations.installed().jars().forEach(jar -> needed.add(jar.toString()));
         try {
             new TaskUser(first, last).requireAccess(needed);
         } catch (IOException e) {

@@ -1,18 +1,21 @@
 package io.rondo.dfs.storage;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Finds the storage for a URI by its scheme. Storages of other systems, such as {@code hdfs}, are loaded from the class
- * path.
+ * Finds the storage for a URI by its scheme. Storages of other systems, such as {@code hdfs}, come from the class
+ * path, or from an {@linkplain Integrations integration} when its scheme is first used.
  */
 public final class Storages {
     private final Map<String, Storage> byScheme = new ConcurrentHashMap<>();
@@ -42,8 +45,15 @@ public final class Storages {
     }
 
     private Storages() {
-        this(new LocalStorage(), scheme -> null);
+        this(new LocalStorage(), Storages::ofIntegration);
         ServiceLoader.load(Storage.class, Storages.class.getClassLoader()).forEach(this::add);
+    }
+
+    private static Storage ofIntegration(String scheme) {
+        return Integrations.installed().providers(Storage.class, scheme).stream()
+                .filter(storage -> storage.scheme().equals(scheme))
+                .findFirst()
+                .orElse(null);
     }
 
     private void add(Storage storage) {
@@ -54,9 +64,10 @@ public final class Storages {
         int colon = uri.indexOf(':');
         Storage storage = colon < 0 ? null : byScheme.computeIfAbsent(uri.substring(0, colon), others);
         if (storage == null) {
+            Set<String> known = new TreeSet<>(byScheme.keySet());
+            known.addAll(Integrations.installed().schemes());
             throw RondoException.user(
-                    "unknown-scheme",
-                    "There is no storage for " + uri + ". The schemes known here are " + byScheme.keySet() + ".");
+                    "unknown-scheme", "There is no storage for " + uri + ". The schemes known here are " + known + ".");
         }
         return storage;
     }

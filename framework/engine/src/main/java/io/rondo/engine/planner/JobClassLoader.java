@@ -1,5 +1,6 @@
 package io.rondo.engine.planner;
 
+import io.rondo.base.integration.Integrations;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -44,7 +45,7 @@ public final class JobClassLoader extends URLClassLoader {
 
     /** The loader has no name, since that would appear in each line of the stack traces that users read. */
     public JobClassLoader(List<URL> jars, ClassLoader engine) {
-        super(jars.toArray(URL[]::new), engine);
+        super(jars.toArray(URL[]::new), Integrations.installed().extend(engine));
         unboundSlf4j = findResource("org/slf4j/LoggerFactory.class") != null
                 && findResource(
                                 findResource("org/slf4j/spi/SLF4JServiceProvider.class") == null
