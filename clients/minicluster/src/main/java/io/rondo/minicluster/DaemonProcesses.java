@@ -4,7 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.command.DaemonCommand;
-import io.rondo.worker.host.ClassArchive;
+import io.rondo.worker.host.JvmFlags;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ final class DaemonProcesses implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseParallelGC",
                 "-Xmx" + heapMegabytes + "m"));
-        words.addAll(ClassArchive.flags());
+        words.addAll(JvmFlags.ofEveryChild());
         words.addAll(List.of("-cp", System.getProperty("java.class.path")));
         String logging = System.getProperty("java.util.logging.config.file");
         if (logging != null) {

@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The archive of startup classes that {@code bin/lib/launch.sh} made, for JVMs that this one starts. */
-public final class ClassArchive {
+final class ClassArchive {
     private ClassArchive() {}
 
     /**
      * Flags for a JVM with the same class path as this one; empty if there is no archive. A JVM ignores an archive that
      * does not fit.
      */
-    public static List<String> flags() {
+    static List<String> flags() {
         String archive = System.getenv("RONDO_CLASS_ARCHIVE");
         return archive != null && Files.isRegularFile(Path.of(archive))
-                ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable", "-Xlog:all=error:stderr")
+                ? List.of("-XX:SharedArchiveFile=" + archive)
                 : List.of();
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The flags of JVMs that run jobs; {@code bin/lib/launch.sh} starts the first JVM with the same flags.
@@ -21,14 +22,30 @@ import java.util.List;
  *       in large hash tables.
  * </ul>
  */
-final class JvmFlags {
+public final class JvmFlags {
+    /**
+     * Java 24 and later warn of the native code and the uses of {@code Unsafe} in Netty, protobuf and the codecs. The
+     * property stands for {@code --sun-misc-unsafe-memory-access}, which Java 17 would refuse. Java 25 logs an error if
+     * options of modules differ from those of an archive of classes, its own included, and then uses the archive anyway.
+     */
+    static final List<String> QUIET = List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dsun.misc.unsafe.memory.access=allow",
+            "-Xlog:disable",
+            "-Xlog:all=error,cds*=off:stderr");
+
     /** Heap size in MiB above which the young generation does not grow. */
     private static final long LARGE_HEAP = 768;
 
     private JvmFlags() {}
 
+    /** Flags for each JVM that this one starts with its own class path, whether it runs jobs or not. */
+    public static List<String> ofEveryChild() {
+        return Stream.concat(QUIET.stream(), ClassArchive.flags().stream()).toList();
+    }
+
     /**
-     * All flags except for the heap size.
+     * The flags for running jobs, except for the heap size.
      *
      * @param megabytes the heap size
      */

@@ -41,7 +41,7 @@ public record TaskProcesses(
         }
         return new TaskProcesses(
                 heap,
-                Stream.concat(JvmFlags.forHeapOf(heap >> 20).stream(), ClassArchive.flags().stream())
+                Stream.concat(JvmFlags.forHeapOf(heap >> 20).stream(), JvmFlags.ofEveryChild().stream())
                         .toList(),
                 cluster,
                 new StoreSettings(

@@ -13,15 +13,20 @@ class JvmFlagsTest {
     @Test
     void theScriptStartsJvmsWithTheSameFlags() throws IOException, InterruptedException {
         for (int megabytes : new int[] {64, 767, 768, 4096}) {
-            List<String> flagsOfScript = flagsOfScript(megabytes).stream()
+            List<String> flagsOfScript = words("engine_flags " + megabytes, "flags").stream()
                     .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
                     .toList();
             assertEquals(new HashSet<>(JvmFlags.forHeapOf(megabytes)), new HashSet<>(flagsOfScript));
         }
     }
 
-    private static List<String> flagsOfScript(int megabytes) throws IOException, InterruptedException {
-        String script = ". ../bin/lib/launch.sh; engine_flags " + megabytes + "; printf '%s\\n' \"${flags[@]}\"";
+    @Test
+    void theScriptSilencesTheSameWarnings() throws IOException, InterruptedException {
+        assertEquals(JvmFlags.QUIET, words(":", "quiet_flags"));
+    }
+
+    private static List<String> words(String command, String array) throws IOException, InterruptedException {
+        String script = ". ../bin/lib/launch.sh; " + command + "; printf '%s\\n' \"${" + array + "[@]}\"";
         Process bash = new ProcessBuilder("bash", "-c", script)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
