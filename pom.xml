@@ -711,22 +711,23 @@
       </properties>
     </profile>
     <profile>
-      <!-- The archive and the shaded jar for Hadoop with their tests, and Hadoop's suites, tagged "contract". -->
+      <!--
+        The archive and the shaded jar for Hadoop with their tests, and Hadoop's suites, tagged "contract". Also the Maven repository of
+        the archive and of bin/new-job: sources, and poms that name all dependencies with the versions chosen here. Maven would else choose
+        others in a project whose parent is not this one. A module stays out of it with maven.deploy.skip.
+      -->
       <id>release</id>
-      <properties>
-        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
-      </properties>
       <modules>
         <module>dfs/client-jar</module>
         <module>distribution</module>
       </modules>
-    </profile>
-    <profile>
-      <!--
-        For the repository that bin/new-job makes: sources, and poms that name all dependencies with the versions chosen here. Maven
-        would else choose others in a project whose parent is not this one.
-      -->
-      <id>publish</id>
+      <properties>
+        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
+        <rondo.repository>file://${maven.multiModuleProjectDirectory}/target/repository</rondo.repository>
+        <maven.deploy.skip>false</maven.deploy.skip>
+        <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
+        <flatten.skip>${maven.deploy.skip}</flatten.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -752,9 +753,47 @@
             <executions>
               <execution>
                 <id>sources</id>
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-artifacts-of-earlier-builds</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/repository</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Unlike a copy, this gives each snapshot a timestamp, without which Maven never replaces the one it has cached. -->
+                <id>repository</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>deploy</goal>
+                </goals>
+                <configuration>
+                  <altDeploymentRepository>rondo::${rondo.repository}</altDeploymentRepository>
+                </configuration>
               </execution>
             </executions>
           </plugin>

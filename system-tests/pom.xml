@@ -14,6 +14,10 @@
   <name>rondo-system-tests</name>
   <description>Tests of the architecture and the documents, the simulation, and clusters under faults.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rondo</groupId>

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by the commands in bin/: builds what is missing, finds Java, starts a main class.
 # Everything that is made lies in .rondo/ of the checkout; remove the directory to start afresh.
 # An installation, which is the unpacked archive, has its jars in lib/ and builds nothing.
@@ -48,6 +49,7 @@ find_java() {
 is_current() { # stamp, modules
   [ -f "$1" ] || return 1
   local newer
+  # shellcheck disable=SC2086 # a word for each module
   newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster worker clients integrations/jdbc examples/jobs ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]
@@ -79,36 +81,60 @@ maven() {
   if command -v mvn >/dev/null; then mvn "$@"; else "$root/mvnw" "$@"; fi
 }
 
+# Runs Maven in the clone, or fails with the end of its output.
+maven_build() { # arguments
+  (cd "$root" && maven -B -q "$@") >"$root/.rondo/build.log" 2>&1 && return 0
+  tail -n 30 "$root/.rondo/build.log" >&2
+  fail "The build failed; the whole log is in $root/.rondo/build.log."
+}
+
+# Builds the modules, and puts their jars and libraries into .rondo/NAME. A module with a file integration.properties gets a directory
+# of its own instead, for what is not in NAME already: see Integrations.java.
 build() { # name, modules, a profile that has them
-  local lib=$root/.rondo/$1 stamp=$root/.rondo/$1/stamp
+  local stamp=$root/.rondo/$1/stamp new=$root/.rondo/$1.new
   if [ -n "$installed" ] || is_current "$stamp" "$2"; then return 0; fi
-  mkdir -p "$root/.rondo" 2>/dev/null && [ -w "$root/.rondo" ] ||
-    fail "Cannot write to $root: the first run builds Rondo there. Use a clone that you may write to."
+  is_writable "$root/.rondo" || fail "Cannot write to $root: the first run builds Rondo there. Use a clone that you may write to."
   lock "$root/.rondo"
   if ! is_current "$stamp" "$2"; then
     { [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/javac" ]; } || command -v javac >/dev/null ||
       fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 17 or newer."
     printf 'Building Rondo, once (%s)...\n' "$1" >&2
-    local started unfinished=$root/.rondo/$1.unfinished afresh=
+    local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory
     started=$(mktemp)
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
     : >"$unfinished"
-    if ! (cd "$root" && maven -B -q "-Pquick${3:+,$3}" -pl "$2" -am $afresh package dependency:copy-dependencies \
-      -DincludeScope=runtime -DexcludeGroupIds=org.junit,org.opentest4j,org.apiguardian \
-      -DoutputDirectory="$lib.new" -Dmdep.useSubDirectoryPerType=false) >"$root/.rondo/build.log" 2>&1; then
-      tail -n 30 "$root/.rondo/build.log" >&2
-      fail "The build failed; the whole log is in $root/.rondo/build.log."
-    fi
+    maven_build "-Pquick${3:+,$3}" -pl "$2" -am ${afresh:+"$afresh"} package dependency:build-classpath \
+      -DincludeScope=runtime -Dmdep.outputFile=target/runtime.classpath
     rm "$unfinished"
-    local module
+    rm -rf "$new"
     for module in ${2//,/ }; do
-      find "$root/$module/target" -maxdepth 1 -name 'rondo-*.jar' ! -name '*-sources.jar' -exec cp {} "$lib.new/" \;
+      directory=$new/$1
+      if [ -f "$root/$module/integration.properties" ]; then
+        directory=$new/${module##*/}
+        mkdir -p "$directory"
+        cp "$root/$module/integration.properties" "$directory"
+      fi
+      copy_jars "$root/$module/target" "$directory" "$new/$1"
     done
-    rm -rf "$lib"
-    mv "$lib.new" "$lib"
+    rm -f "$stamp"
+    for directory in "$new"/*; do
+      rm -rf "$root/.rondo/${directory##*/}"
+      mv "$directory" "$root/.rondo"
+    done
+    rmdir "$new"
     mv "$started" "$stamp" # last, and as old as the build's beginning, so that an edit meanwhile is noticed
   fi
   unlock
+}
+
+copy_jars() { # a module's target, directory, the directory whose jars are left out
+  local libraries jar missing=()
+  IFS=: read -r -a libraries <"$1/runtime.classpath" || true # it ends without a newline
+  for jar in "$1"/rondo-*.jar ${libraries[@]+"${libraries[@]}"}; do
+    [[ $jar == *-sources.jar || -e $3/${jar##*/} ]] || missing+=("$jar")
+  done
+  mkdir -p "$2"
+  [ ${#missing[@]} -eq 0 ] || cp "${missing[@]}" "$2"
 }
 
 # Makes an archive of the classes that small jobs load (class data sharing). A job starts in three quarters of the time with it, and a
@@ -168,13 +194,15 @@ make_class_archive() { # directory
   # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
   # that leads to the real jars afterwards.
   if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
+    # shellcheck disable=SC2012 # only ls has the order of the directory
     trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" -Duser.home="$work" \
-    -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
-    io.rondo.cli.TrainingRun "$work" \
-    </dev/null >/dev/null 2>&1 && mv -f "$work/classes.jsa" "$1/" || rm -f "$1/classes.jsa"
+  if RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" \
+    -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
+    io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
+    mv -f "$work/classes.jsa" "$1/" 2>/dev/null || rm -f "$1/classes.jsa"
+  fi
   if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
   chmod -R u+w "$work"
   rm -rf "$work"
@@ -184,6 +212,7 @@ make_class_archive() { # directory
 }
 
 # A quarter of the memory, between 256 MiB and 2 GiB, but never more than half.
+# shellcheck disable=SC2120
 heap_megabytes() { # root of /proc and /sys, for tests
   local total heap
   total=$(memory_megabytes "$@")
@@ -220,6 +249,9 @@ memory_limits() { # as above
     done
   done <"${1:-}/proc/self/cgroup"
 }
+
+# Every JVM gets these, and every Java from 17 on accepts them; why these, see JvmFlags.java.
+quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xlog:disable '-Xlog:all=error,cds*=off:stderr')
 
 engine_flags() { # heap in MiB; why these, see JvmFlags.java
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
@@ -261,26 +293,41 @@ run() { # main class, arguments
   same_locale
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
-  exec "$java" "${flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} -Xlog:disable -Xlog:all=error:stderr -Djava.util.logging.config.file="$root/bin/lib/logging.properties" \
-    ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
+  # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
+  exec "$java" "${flags[@]}" "${quiet_flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+    -Djava.util.logging.config.file="$root/bin/lib/logging.properties" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }
 
-# The engine and its examples; Hadoop only where an argument or the command asks for it.
-prepare() { # with-hadoop?
+# Makes the engine, its examples and the integrations ready. The JVM loads an integration when a job needs it.
+prepare() {
+  local modules=clients/cli,examples/jobs descriptor
   find_java
-  build engine clients/cli,examples/jobs
+  for descriptor in "$root"/{dfs,integrations}/*/integration.properties; do
+    descriptor=${descriptor#"$root"/}
+    if [ -f "$root/$descriptor" ]; then modules=$modules,${descriptor%/*}; fi
+  done
+  build engine "$modules"
   archive_classes
   classpath="$jars/engine/*"
-  if [ "${1:-}" = hadoop ]; then
-    build hadoop dfs/hadoop
-    classpath="$classpath:$jars/hadoop/*" # behind, so that the archive of classes still holds
+}
+
+# For a command whose main class is in an integration.
+add_to_classpath() { # integration
+  classpath="$classpath:$jars/$1/*" # behind, so that the archive of classes still holds
+}
+
+rondo_version() {
+  if [ -n "$installed" ]; then
+    cut -d ' ' -f 1 "$jars/version"
+  else
+    sed -n 's/.*<version>\(.*\)<.*/\1/p;/<version>/q' "$root/pom.xml"
   fi
 }
 
-mentions_hadoop() {
-  local word
-  for word in "$@"; do
-    case "$word" in [hH][dD][fF][sS]:* | *=[hH][dD][fF][sS]:*) return 0 ;; esac
-  done
-  return 1
+rondo_commit() {
+  if [ -n "$installed" ]; then
+    cut -d ' ' -f 2 "$jars/version"
+  else # without .git the sources may lie within another repository
+    { [ -e "$root/.git" ] && git -C "$root" describe --always --abbrev=8 --dirty --exclude='*' 2>/dev/null; } || echo unknown
+  fi
 }

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh and bin/submit
 # Sourced by bin/submit: hands the command to Spark. See docs/spark.md.
 
 # Sets engine, heap, master and spark_options: those that Spark must know before it starts the command.
@@ -42,11 +43,11 @@ run_on_spark() { # arguments
   *) fail "--master takes local[N], spark://HOST:PORT, yarn or k8s://URL, not $master." ;;
   esac
   if [ -n "$installed" ]; then
-    [ -f "$jars/spark/rondo-spark.jar" ] || fail "This archive has no engine for Spark. mvn -Pspark package makes one that has."
+    [ -f "$jars/spark/rondo-spark.jar" ] || fail "This archive has no engine for Spark. ./mvnw -Prelease,spark -DskipTests package makes one that has."
     [ -n "${SPARK_HOME:-}" ] || fail "An installation fetches nothing. Install Spark 4 and set SPARK_HOME."
   fi
   if [ -n "${SPARK_HOME:-}" ]; then
-    compgen -G "$SPARK_HOME/jars/spark-core_2.13-4.*" >/dev/null && [ -x "$SPARK_HOME/bin/spark-submit" ] ||
+    { compgen -G "$SPARK_HOME/jars/spark-core_2.13-4.*" >/dev/null && [ -x "$SPARK_HOME/bin/spark-submit" ]; } ||
       fail "SPARK_HOME is $SPARK_HOME, but there is no Spark 4 in it. Point it to one, or unset it."
   elif [[ $master == yarn || $master == k8s://* ]]; then
     fail "--master $master needs the cluster's own Spark: set SPARK_HOME."
@@ -56,7 +57,7 @@ run_on_spark() { # arguments
   same_locale
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
-  flags=(-Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
+  flags=("${quiet_flags[@]}" -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
   if has_option --json "$@"; then reserve_standard_output; fi
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then
@@ -65,6 +66,7 @@ run_on_spark() { # arguments
   fi
   export SPARK_HOME=$root/.rondo/spark-home SPARK_SCALA_VERSION=2.13
   fetch_spark "$SPARK_HOME"
+  # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
   exec "$java" "@$root/integrations/spark/runtime/java-options" "-Xmx${heap:-${RONDO_HEAP_MB:-$(heap_megabytes)}m}" "${flags[@]}" \
     ${RONDO_JAVA_OPTS:-} -cp "$SPARK_HOME/jars/*" org.apache.spark.deploy.SparkSubmit "$@"
 }

@@ -16,6 +16,7 @@
   <description>The commands that submit jobs and administer a cluster.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 

@@ -16,6 +16,7 @@
   <description>Joins the store and Hadoop in both directions; Hadoop is used nowhere else.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 

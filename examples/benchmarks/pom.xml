@@ -15,6 +15,10 @@
   <name>rondo-benchmarks</name>
   <description>Measures Rondo side by side with other systems.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>commons-cli</groupId>

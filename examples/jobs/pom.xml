@@ -16,6 +16,7 @@
   <description>Jobs that need nothing but the API.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 

@@ -15,6 +15,10 @@
   <name>rondo-spark</name>
   <description>Runs Rondo's programs on Spark: one jar for spark-submit.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rondo</groupId>
