@@ -26,7 +26,7 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
     </dependency>
-    <!-- What only this one needs goes to lib/hadoop, which a command loads only if it needs Hadoop. -->
+    <!-- What only this one needs goes to lib/hadoop, which is loaded when a job needs it. -->
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-hadoop</artifactId>
@@ -43,6 +43,58 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- For the order of the build: lib/repository has it. -->
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- An HDFS for the tests. With its Netty, Maven would give parts of the engine's the scope test, and the archive would lack them. -->
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-hdfs</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-hdfs</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-common</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.reload4j</groupId>
+      <artifactId>reload4j</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
   <build>
@@ -154,6 +206,35 @@
               <force>true</force>
               <fileTemplate>${project.basedir}/src/assembly/third-party.ftl</fileTemplate>
               <outputDirectory>${rondo.staged}/licenses</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>texts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="../dfs/hadoop/integration.properties" todir="${rondo.staged}/lib/hadoop"/>
+                <copy todir="${rondo.staged}">
+                  <fileset dir=".." includes="CONTRIBUTING.md docs/**"/>
+                </copy>
+                <!-- What a clone has in distribution/ is at the top of the archive. -->
+                <replaceregexp match="\]\((\.\./)?distribution/" replace="](\1" flags="g" encoding="UTF-8">
+                  <fileset dir="${rondo.staged}" includes="CONTRIBUTING.md docs/**/*.md"/>
+                </replaceregexp>
+                <exec executable="bash" output="${rondo.staged}/lib/version" logError="true" failonerror="true">
+                  <arg value="-c"/>
+                  <arg value=". ../bin/lib/launch.sh; echo ${project.version} `rondo_commit`"/>
+                </exec>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -5,7 +5,7 @@
     <format>tar.gz</format>
   </formats>
   <fileSets>
-    <!-- bin/new-job and bin/benchmark build from sources, so they need a clone. -->
+    <!-- bin/benchmark builds from sources, so it needs a clone. -->
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory/>
@@ -14,7 +14,6 @@
       </includes>
       <excludes>
         <exclude>bin/lib</exclude>
-        <exclude>bin/new-job</exclude>
         <exclude>bin/benchmark</exclude>
       </excludes>
       <fileMode>0755</fileMode>
@@ -23,11 +22,29 @@
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory/>
+      <useDefaultExcludes>false</useDefaultExcludes> <!-- for the template's .gitignore -->
       <includes>
         <include>bin/lib/*</include>
-        <include>docs/**</include>
+        <include>examples/jobs/src/main/**</include>
+        <include>examples/new-job/**</include>
         <include>LICENSE</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>lib/maven-wrapper</outputDirectory>
+      <includes>
+        <include>mvnw</include>
+        <include>.mvn/wrapper/maven-wrapper.properties</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../target/repository</directory>
+      <outputDirectory>lib/repository</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -57,6 +74,8 @@
       <directory>${rondo.staged}</directory>
       <outputDirectory/>
       <includes>
+        <include>CONTRIBUTING.md</include>
+        <include>docs/**</include>
         <include>lib/**</include>
         <include>licenses/**</include>
       </includes>

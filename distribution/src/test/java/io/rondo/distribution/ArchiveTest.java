@@ -3,15 +3,29 @@ package io.rondo.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.hdfs.DFSTestUtil;
+import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class ArchiveTest {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^):#\\s]+)(?:#([^)]+))?\\)");
+    private static final Pattern JVM_WARNING = Pattern.compile("WARNING: |VM warning|\\[(warning|error) *]");
 
     @TempDir
     static Path directory;
@@ -72,6 +88,13 @@ class ArchiveTest {
         assertTrue(text.contains(part), text);
     }
 
+    /** Waits until the minicluster says that it is ready. */
+    private static String settingsOf(Process cluster) throws IOException {
+        String ready = String.valueOf(cluster.inputReader().readLine());
+        assertTrue(ready.startsWith("{\"state\":\"READY\""), ready);
+        return ready.replaceAll(".*\"address\":\"([^\"]*)\".*", "rondo.cluster=$1");
+    }
+
     @Test
     void aJobRunsInItsOwnProcess() throws Exception {
         assertPrints("be\t2", "submit examples wordcount in out; cat out/part-*");
@@ -88,16 +111,165 @@ class ArchiveTest {
     void aClusterSaysThatItIsReadyAndServesTheShell() throws Exception {
         Process cluster = person("exec minicluster --json 2>cluster.log").start();
         try {
-            String ready = String.valueOf(cluster.inputReader().readLine());
-            assertTrue(ready.startsWith("{\"state\":\"READY\""), ready);
-            Files.writeString(
-                    directory.resolve("home/own"),
-                    ready.replaceAll(".*\"address\":\"([^\"]*)\".*", "rondo.cluster=$1"));
+            Files.writeString(directory.resolve("home/own"), settingsOf(cluster));
             assertPrints("not to be", "export RONDO_SETTINGS=own; fs -put in /in; fs -cat /in");
         } finally {
             cluster.destroy();
             cluster.waitFor();
         }
+    }
+
+    @Test
+    void itKnowsItsVersionAndCommit() throws Exception {
+        String said = output(person(". '../my rondo/bin/lib/launch.sh'; rondo_version; rondo_commit"));
+        assertTrue(said.matches("\\d+\\.\\d+\\.\\d+\\S*\n([0-9a-f]{8,}(-dirty)?|unknown)\n"), said);
+    }
+
+    @Test
+    void aJobWithoutHdfsLoadsNothingOfHadoop() throws Exception {
+        output(person("RONDO_JAVA_OPTS+=' -Xlog:class+load:loaded' submit examples wordcount in plain"));
+        String loaded = Files.readString(directory.resolve("home/loaded"));
+        assertTrue(loaded.contains("io.rondo.examples.WordCount"));
+        assertFalse(loaded.contains("/lib/hadoop/"));
+    }
+
+    @Test
+    void hdfsIsLoadedForAPathInAProgramsCode() throws Exception {
+        useHdfs("this-java", "");
+    }
+
+    @Test
+    void aNewerJavaPrintsNoWarning() throws Exception {
+        Optional<Path> jdk = NewerJdk.find();
+        assumeTrue(jdk.isPresent(), "no JDK newer than 17 is installed");
+        String printed = useHdfs("newer-java", "export JAVA_HOME='" + jdk.get() + "' XDG_CACHE_HOME=$PWD; ");
+        assertFalse(JVM_WARNING.matcher(printed).find(), printed);
+    }
+
+    /**
+     * Runs {@link HdfsJob} in the submitting process and on daemons in processes of their own.
+     *
+     * @return all that the commands, daemons and tasks have printed
+     */
+    private static String useHdfs(String name, String exports) throws Exception {
+        Configuration configuration = new Configuration();
+        configuration.setBoolean("dfs.permissions.enabled", false);
+        File data = directory.resolve("hdfs-" + name).toFile();
+        try (MiniDFSCluster hdfs = new MiniDFSCluster.Builder(configuration, data).build()) {
+            Path work = Files.createDirectory(directory.resolve("home/" + name));
+            Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxrwxrwx"));
+            DFSTestUtil.writeFile(hdfs.getFileSystem(), new org.apache.hadoop.fs.Path("/in"), "b\na\nb\n");
+            packHdfsJob(work.resolve("job.jar"));
+            String start = "cd " + name + "; " + exports;
+            String job = " job.jar " + HdfsJob.class.getName() + " " + hdfs.getNameNodePort();
+            String printed = output(person(start + "submit --json" + job + " /local"));
+            Process cluster = person(start + "exec minicluster --processes --data data --json 2>cluster.log")
+                    .start();
+            try {
+                Files.writeString(work.resolve("own"), settingsOf(cluster));
+                printed += output(person(start + """
+                        export RONDO_SETTINGS=own
+                        id=$(submit --detach %s /remote)
+                        jobs=$(type -P jobs)
+                        "$jobs" wait "$id"
+                        "$jobs" logs "$id"
+                        fs -cat 'hdfs://localhost:%d/remote/text/part-*'
+                        cat cluster.log data/logs/*.log
+                        """.formatted(job, hdfs.getNameNodePort())));
+            } finally {
+                cluster.destroy();
+                cluster.waitFor();
+            }
+            for (String output : List.of("/local", "/remote")) {
+                var counts = new org.apache.hadoop.fs.Path(output + "/text/part-r-00000");
+                assertEquals("a\t1\nb\t2\n", DFSTestUtil.readFile(hdfs.getFileSystem(), counts));
+            }
+            assertTrue(printed.contains("Hadoop's buffers have 4096 bytes"), printed);
+            return printed;
+        }
+    }
+
+    private static void packHdfsJob(Path jar) throws IOException {
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            for (Class<?> type : HdfsJob.class.getNestMembers()) {
+                String file = type.getName().replace('.', '/') + ".class";
+                out.putNextEntry(new JarEntry(file));
+                try (InputStream in = type.getClassLoader().getResourceAsStream(file)) {
+                    in.transferTo(out);
+                }
+            }
+        }
+    }
+
+    /** Follows the fenced blocks: a source file, and a project that Maven builds and tests. */
+    @Test
+    void theReadmeLeadsToAJobOfOnesOwn() throws Exception {
+        String readme = Files.readString(directory.resolve("my rondo/README.md"));
+        Path home = directory.resolve("home");
+        Files.writeString(home.resolve("WordCount.java"), blocks(readme, "java"));
+        for (String line : blocks(readme, "sh").lines().toList()) {
+            output(line.startsWith("mvn ") ? maven(line) : person("cd '../my rondo'; " + line));
+        }
+        String counts = Files.readString(home.resolve("words/part-r-00000"));
+        assertTrue(counts.contains("\nLicense\t"), counts);
+        assertEquals(counts, Files.readString(home.resolve("my-job/out/part-r-00000")));
+        assertTrue(Files.readString(home.resolve("my-job/target/surefire-reports/myjob.WordCountClusterTest.txt"))
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"));
+        assertTrue(Files.isExecutable(home.resolve("my-job/mvnw")));
+        assertPrints(
+                "io/rondo/api/Plan.java",
+                "\"$JAVA_HOME/bin/jar\" tf '../my rondo'/lib/repository/io/rondo/rondo-api/*/*-sources.jar");
+    }
+
+    private static String blocks(String markdown, String language) {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(markdown)
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    /** Runs as the user of this build, with the libraries of its local repository but none of Rondo's artifacts. */
+    private static ProcessBuilder maven(String command) {
+        String script = """
+                mkdir -p m2/io
+                trap 'rm -r m2' EXIT
+                for path in "$0"/* "$0"/io/*; do
+                  case ${path#"$0"} in /io | /io/rondo) ;; *) ln -s "$path" "m2${path#"$0"}" ;; esac
+                done
+                export HOME=$PWD/home MAVEN_OPTS=-Dmaven.repo.local=$PWD/m2
+                """;
+        return new ProcessBuilder("bash", "-ec", script + command, System.getProperty("localRepository"))
+                .directory(directory.toFile());
+    }
+
+    @Test
+    void noLinkIsDead() throws IOException {
+        Path root = directory.resolve("my rondo");
+        List<Path> pages;
+        try (Stream<Path> files = Files.walk(root)) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        int links = 0;
+        List<String> dead = new ArrayList<>();
+        for (Path page : pages) {
+            for (Matcher link = RELATIVE_LINK.matcher(Files.readString(page)); link.find(); links++) {
+                Path target = page.resolveSibling(link.group(1)).normalize();
+                if (!target.startsWith(root) || !Files.exists(target) || !hasHeading(target, link.group(2))) {
+                    dead.add(root.relativize(page) + ": " + link.group());
+                }
+            }
+        }
+        assertEquals(List.of(), dead);
+        assertTrue(links > 50);
+    }
+
+    private static boolean hasHeading(Path page, String anchor) throws IOException {
+        return anchor == null
+                || Files.readAllLines(page).stream()
+                        .filter(line -> line.startsWith("#"))
+                        .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
+                        .anyMatch(heading -> heading.strip().replace(' ', '-').equals(anchor));
     }
 
     @Test
@@ -109,6 +281,7 @@ class ArchiveTest {
                     .toList();
             assertEquals(jars.stream().distinct().toList(), jars);
             assertTrue(jars.size() > 50);
+            assertTrue(jars.stream().anyMatch(jar -> jar.startsWith("netty-tcnative-classes")), "TLS is slow without");
             for (String jar : jars) {
                 assertTrue(listed.contains("\n" + jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", " ")), jar);
                 assertFalse(jar.matches("(junit|jqwik|mockito).*"), jar);
