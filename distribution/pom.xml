@@ -26,6 +26,11 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
     </dependency>
+    <!-- Hadoop's path to it is shorter than the engine's, and excludes its native TLS and epoll. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+    </dependency>
     <!-- What only this one needs goes to lib/hadoop, which is loaded when a job needs it. -->
     <dependency>
       <groupId>io.rondo</groupId>

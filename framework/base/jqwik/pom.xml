@@ -15,6 +15,10 @@
   <name>rondo-jqwik</name>
   <description>jqwik for Rondo's own tests, with the seed that the build chooses.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>net.jqwik</groupId>

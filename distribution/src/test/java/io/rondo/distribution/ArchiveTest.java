@@ -272,6 +272,22 @@ class ArchiveTest {
                         .anyMatch(heading -> heading.strip().replace(' ', '-').equals(anchor));
     }
 
+    /** Maven resolves the archive's jars in one tree, where an exclusion on the way to Hadoop can hit the engine. */
+    @Test
+    void itHasTheLibrariesOfAClone() throws IOException {
+        assertEquals(List.of(), missing("clients/cli", "engine"));
+        assertEquals(List.of(), missing("dfs/hadoop", "engine", "hadoop"));
+    }
+
+    private static List<String> missing(String module, String... directories) throws IOException {
+        Path lib = directory.resolve("my rondo/lib");
+        String classPath = Files.readString(Path.of("..", module, "target/runtime.classpath"));
+        return Stream.of(classPath.split(File.pathSeparator))
+                .map(jar -> Path.of(jar).getFileName().toString())
+                .filter(jar -> Stream.of(directories).noneMatch(name -> Files.exists(lib.resolve(name + "/" + jar))))
+                .toList();
+    }
+
     @Test
     void eachLibraryIsThereOnceWithItsLicence() throws IOException {
         String listed = Files.readString(directory.resolve("my rondo/licenses/THIRD-PARTY.txt"));
@@ -281,7 +297,6 @@ class ArchiveTest {
                     .toList();
             assertEquals(jars.stream().distinct().toList(), jars);
             assertTrue(jars.size() > 50);
-            assertTrue(jars.stream().anyMatch(jar -> jar.startsWith("netty-tcnative-classes")), "TLS is slow without");
             for (String jar : jars) {
                 assertTrue(listed.contains("\n" + jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", " ")), jar);
                 assertFalse(jar.matches("(junit|jqwik|mockito).*"), jar);
