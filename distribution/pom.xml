@@ -235,9 +235,9 @@
                 <replaceregexp match="\]\((\.\./)?distribution/" replace="](\1" flags="g" encoding="UTF-8">
                   <fileset dir="${rondo.staged}" includes="CONTRIBUTING.md docs/**/*.md"/>
                 </replaceregexp>
-                <exec executable="bash" output="${rondo.staged}/lib/version" logError="true" failonerror="true">
-                  <arg value="-c"/>
-                  <arg value=". ../bin/lib/launch.sh; echo ${project.version} `rondo_commit`"/>
+                <exec executable="bash" output="${rondo.staged}/VERSION" logError="true" failonerror="true">
+                  <arg file="../bin/rondo"/>
+                  <arg value="--version"/>
                 </exec>
               </target>
             </configuration>

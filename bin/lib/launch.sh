@@ -315,19 +315,3 @@ prepare() {
 add_to_classpath() { # integration
   classpath="$classpath:$jars/$1/*" # behind, so that the archive of classes still holds
 }
-
-rondo_version() {
-  if [ -n "$installed" ]; then
-    cut -d ' ' -f 1 "$jars/version"
-  else
-    sed -n 's/.*<version>\(.*\)<.*/\1/p;/<version>/q' "$root/pom.xml"
-  fi
-}
-
-rondo_commit() {
-  if [ -n "$installed" ]; then
-    cut -d ' ' -f 2 "$jars/version"
-  else # without .git the sources may lie within another repository
-    { [ -e "$root/.git" ] && git -C "$root" describe --always --abbrev=8 --dirty --exclude='*' 2>/dev/null; } || echo unknown
-  fi
-}

@@ -75,6 +75,7 @@
       <outputDirectory/>
       <includes>
         <include>CONTRIBUTING.md</include>
+        <include>VERSION</include>
         <include>docs/**</include>
         <include>lib/**</include>
         <include>licenses/**</include>

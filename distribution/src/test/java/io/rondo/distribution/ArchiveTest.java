@@ -121,8 +121,8 @@ class ArchiveTest {
 
     @Test
     void itKnowsItsVersionAndCommit() throws Exception {
-        String said = output(person(". '../my rondo/bin/lib/launch.sh'; rondo_version; rondo_commit"));
-        assertTrue(said.matches("\\d+\\.\\d+\\.\\d+\\S*\n([0-9a-f]{8,}(-dirty)?|unknown)\n"), said);
+        String ofClone = output(new ProcessBuilder("../bin/rondo", "--version", "--json"));
+        assertEquals(ofClone, output(person("rondo --version --json")));
     }
 
     @Test
