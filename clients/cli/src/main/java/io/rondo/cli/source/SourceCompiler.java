@@ -1,6 +1,7 @@
 package io.rondo.cli.source;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.text.ControlCharacters;
 import java.io.File;
 import java.io.IOException;
@@ -77,6 +78,7 @@ final class SourceCompiler {
                 path.add(Path.of(entry));
             }
         }
+        path.addAll(Integrations.installed().jars());
         return path.stream().filter(Files::exists).toList();
     }
 }
