@@ -1,7 +1,7 @@
 package io.rondo.dfs.namespace.core;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
@@ -17,24 +17,23 @@ final class PagedMessages {
     /** Passes on each page when it is full. */
     static final class Writer {
         private final Consumer<byte[]> pages;
-        private ByteBuffer page = ByteBuffer.allocate(PAGE);
+        private final ByteArrayOutputStream page = new ByteArrayOutputStream();
 
         Writer(Consumer<byte[]> pages) {
             this.pages = pages;
         }
 
         void put(byte[] message) {
-            put(ByteBuffer.allocate(Integer.BYTES).putInt(0, message.length));
-            put(ByteBuffer.wrap(message));
+            write(ByteBuffer.allocate(Integer.BYTES).putInt(message.length).array());
+            write(message);
         }
 
-        private void put(ByteBuffer bytes) {
-            while (bytes.hasRemaining()) {
-                int count = Math.min(bytes.remaining(), page.remaining());
-                page.put(page.position(), bytes, bytes.position(), count);
-                page.position(page.position() + count);
-                bytes.position(bytes.position() + count);
-                if (!page.hasRemaining()) {
+        private void write(byte[] bytes) {
+            for (int at = 0; at < bytes.length; ) {
+                int count = Math.min(bytes.length - at, PAGE - page.size());
+                page.write(bytes, at, count);
+                at += count;
+                if (page.size() == PAGE) {
                     flush();
                 }
             }
@@ -42,9 +41,9 @@ final class PagedMessages {
 
         /** Passes on the last page. */
         void flush() {
-            if (page.position() > 0) {
-                pages.accept(Arrays.copyOf(page.array(), page.position()));
-                page = ByteBuffer.allocate(PAGE);
+            if (page.size() > 0) {
+                pages.accept(page.toByteArray());
+                page.reset();
             }
         }
     }
