@@ -60,8 +60,10 @@
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
-    <!-- On two cores, the optimising compiler costs short tests more than it gains. -->
-    <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</rondo.test.jvm>
+    <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
+    <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
+    <rondo.test.pages/>
+    <rondo.test.quiet>true</rondo.test.quiet>
     <rondo.test.seconds>600</rondo.test.seconds>
     <rondo.test.method.timeout>3 m</rondo.test.method.timeout>
 
@@ -573,10 +575,12 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
-            <argLine>-Xmx1g ${rondo.test.jvm}</argLine>
+            <argLine>-Xmx1g ${rondo.test.pages} ${rondo.test.jvm}</argLine>
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
             </systemPropertyVariables>
+            <!-- Modules are tested side by side. What a test prints is in target/surefire-reports. -->
+            <redirectTestOutputToFile>${rondo.test.quiet}</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <classpathDependencyExcludes>org.slf4j:slf4j-reload4j</classpathDependencyExcludes>
             <!-- A test that hangs is to fail, with its name; a module whose JVM does not even end then is ended. -->
@@ -705,6 +709,18 @@
       </build>
     </profile>
     <profile>
+      <!-- Fewer page faults; other systems do not have the flag. -->
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <rondo.test.pages>-XX:+UseTransparentHugePages</rondo.test.pages>
+      </properties>
+    </profile>
+    <profile>
       <id>fresh-seeds</id>
       <properties>
         <rondo.seed/>
@@ -829,6 +845,7 @@
       <!-- Runs the tests tagged "process" (they start and kill JVMs), and only those. -->
       <id>processes</id>
       <properties>
+        <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
         <rondo.test.groups>process</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
@@ -841,6 +858,7 @@
       <!-- Runs the long ones that docs/faults.md is made of, tagged "faults"; see .ci/faults. -->
       <id>faults</id>
       <properties>
+        <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
