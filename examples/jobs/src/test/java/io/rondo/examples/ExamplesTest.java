@@ -247,6 +247,27 @@ class ExamplesTest {
         assertEquals("x", Files.readString(precious));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/*"})
+    void anOutputMayLieInsideTheInputButNeverReplacesWhatIsRead(String glob, MiniCluster cluster) throws IOException {
+        file("text", "a b a\n");
+        String in = directory + glob;
+        assertSucceeded(cluster.run(WordCount.class, 1, in, out()));
+        assertEquals(
+                "output-is-input",
+                assertThrows(RondoException.class, () -> cluster.run(WordCount.class, 1, true, in, out()))
+                        .code());
+        assertEquals(List.of("a\t2", "b\t1"), lines(directory.resolve("out")));
+    }
+
+    @Test
+    void anOutputMayLieInsideAnInputInTheStore(MiniCluster cluster) throws IOException {
+        assertSucceeded(cluster.run(WordCount.class, 1, file("text", "a a\n").toString(), "rondo:/nested"));
+        assertSucceeded(cluster.run(WordCount.class, 1, "rondo:/nested", "rondo:/nested/out"));
+        assertSucceeded(cluster.run(WordCount.class, 1, "rondo:/nested/out", out()));
+        assertEquals(List.of("1\t2", "2\t1", "a\t1"), lines(directory.resolve("out")));
+    }
+
     @Test
     void aMissingInputIsNamed(MiniCluster cluster) {
         RondoException refused = assertThrows(

@@ -49,11 +49,12 @@ public final class LocalJobRunner {
      */
     public static Result run(TestJob job) throws Exception {
         LocalEngine engine = engine();
-        return run(engine, () -> engine.newProgram(job.program()), job);
+        return run(engine, () -> engine.newProgram(job.program()), job, true);
     }
 
     /**
-     * Runs a program that exists, such as a lambda.
+     * Runs a program that exists, such as a lambda. The paths of its outputs are mere names: it does not matter
+     * whether they exist.
      *
      * @param reducers the number of reducers if the program gives none, 1 or more
      * @param arguments the program's {@link io.rondo.api.Args}
@@ -63,7 +64,8 @@ public final class LocalJobRunner {
         return run(
                 engine(),
                 () -> program,
-                TestJob.of(program.getClass(), (Object[]) arguments).reducers(reducers));
+                TestJob.of(program.getClass(), (Object[]) arguments).reducers(reducers),
+                false);
     }
 
     private static LocalEngine engine() {
@@ -74,9 +76,10 @@ public final class LocalJobRunner {
                                 + " class path."));
     }
 
-    private static Result run(LocalEngine engine, Supplier<Program> program, TestJob job) throws Exception {
-        LocalEngine.Outcome outcome =
-                engine.run(new LocalEngine.Job(program, job.arguments(), job.files(), job.settings(), job.overwrite()));
+    private static Result run(LocalEngine engine, Supplier<Program> program, TestJob job, boolean checksOutputs)
+            throws Exception {
+        LocalEngine.Outcome outcome = engine.run(new LocalEngine.Job(
+                program, job.arguments(), job.files(), job.settings(), job.overwrite(), checksOutputs));
         return new Result(outcome.files(), outcome.counters());
     }
 }

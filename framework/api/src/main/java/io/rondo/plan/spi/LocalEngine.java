@@ -15,13 +15,15 @@ public interface LocalEngine {
      * A job, as {@code bin/submit} would be given it.
      *
      * @param program makes the program; called once by the client's part and once by each task
+     * @param checksOutputs whether the job is refused if it could not write its directories on disk
      */
     record Job(
             Supplier<? extends Program> program,
             List<String> arguments,
             List<Path> files,
             Map<String, String> settings,
-            boolean overwrite) {}
+            boolean overwrite,
+            boolean checksOutputs) {}
 
     /**
      * What a job leaves.

@@ -35,7 +35,7 @@ public final class LocalJobEngine implements LocalEngine {
                     job.settings(),
                     Settings.of(Map.of()),
                     job.overwrite());
-            JobPlanner planner = new JobPlanner(this::storage, new PathResolution(true));
+            JobPlanner planner = new JobPlanner(this::storage, new PathResolution(true), job.checksOutputs());
             return new LocalRun(job, planner.plan(request, output -> {}), this::storage).run();
         }
     }

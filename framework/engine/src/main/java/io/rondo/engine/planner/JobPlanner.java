@@ -36,11 +36,18 @@ import java.util.function.Function;
 public final class JobPlanner {
     private final Function<String, Storage> storages;
     private final PathResolution paths;
+    private final boolean checksOutputs;
 
     /** @param storages finds the storage of a URI */
     public JobPlanner(Function<String, Storage> storages, PathResolution paths) {
+        this(storages, paths, true);
+    }
+
+    /** @param checksOutputs false if results stay in memory, so that an output may exist or be an input */
+    public JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs) {
         this.storages = storages;
         this.paths = paths;
+        this.checksOutputs = checksOutputs;
     }
 
     /**
@@ -73,8 +80,10 @@ public final class JobPlanner {
         List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable);
         List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
-        OutputLocations.requireOutsideInputs(
-                outputs.stream().filter(output -> !output.isSink()).toList(),
+        OutputLocations.requireOtherThanInputs(
+                outputs.stream()
+                        .filter(output -> checksOutputs && !output.isSink())
+                        .toList(),
                 plan.inputs().stream()
                         .flatMap(input -> input.paths().stream())
                         .flatMap(path -> GlobPattern.parts(path).stream())
@@ -250,7 +259,7 @@ public final class JobPlanner {
         String uri = paths.uri(path);
         Storage storage = storages.apply(uri);
         try {
-            if (!overwrite && storage.stat(uri).isPresent()) {
+            if (checksOutputs && !overwrite && storage.stat(uri).isPresent()) {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"

@@ -77,24 +77,6 @@ final class OutputLocations {
                     && other.names.subList(0, names.size()).equals(names);
         }
 
-        /** Like {@link #contains}, but these names may have wildcards. */
-        boolean mayContain(Location other) {
-            if (!sameStore(other) || other.names.size() < names.size()) {
-                return false;
-            }
-            for (int i = 0; i < names.size(); i++) {
-                String name = names.get(i);
-                if (!name.equals(other.names.get(i))
-                        && !(GlobPattern.wildcard(name) >= 0
-                                && GlobPattern.name(name)
-                                        .matcher(other.names.get(i))
-                                        .matches())) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
         Location child(String name) {
             List<String> longer = new ArrayList<>(names);
             longer.add(name);
@@ -133,26 +115,18 @@ final class OutputLocations {
     }
 
     /**
-     * Throws if an output is inside an input directory, where the next run would read it. Hidden directories are never
-     * read, so they are allowed.
-     *
-     * @param inputs may have wildcards
+     * Throws if an output is itself an input, even one without files. It may lie inside an input: the input's files are
+     * listed before anything is written, and an unfinished output has a hidden name.
      */
-    static void requireOutsideInputs(List<PlannedOutput> outputs, List<String> inputs) {
+    static void requireOtherThanInputs(List<PlannedOutput> outputs, List<String> inputs) {
         for (String input : inputs) {
             Location read = Location.of(input);
             for (PlannedOutput output : outputs) {
                 Location written = Location.of(output.place());
-                if (read.mayContain(written)
-                        && written
-                                .names()
-                                .subList(read.names().size(), written.names().size())
-                                .stream()
-                                .noneMatch(InputFiles::hidden)) {
+                if (read.contains(written) && written.contains(read)) {
                     throw RondoException.user(
                             "output-in-input",
-                            "The output " + output.place() + " is inside the input " + input
-                                    + ", so the next run would read it. Choose another output.");
+                            "The output " + output.place() + " is also an input. Choose another output.");
                 }
             }
         }
@@ -179,7 +153,8 @@ final class OutputLocations {
                         throw RondoException.user(
                                 "output-is-input",
                                 "The output " + replacing.get(i).place() + " would replace the input " + slice.uri()
-                                        + ". Choose another output.");
+                                        + ". Choose another output, or remove this one first if it is the result of"
+                                        + " an earlier run and not meant to be read.");
                     }
                 }
             }

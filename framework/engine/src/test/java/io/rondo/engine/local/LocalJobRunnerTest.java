@@ -4,15 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
 import io.rondo.api.Emitter;
 import io.rondo.api.KeyValue;
 import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
 import io.rondo.base.error.RondoException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -222,6 +225,7 @@ class LocalJobRunnerTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void theEarlierNamesOfStepsStillWork() throws Exception {
         Program program = (plan, args) -> plan.read(KeyValue.text(args.get(0)))
                 .asIs()
@@ -229,6 +233,25 @@ class LocalJobRunnerTest {
                 .reducers(1)
                 .write(Text.table(args.get(1)));
         assertEquals("a\t1\na\t1\nb\t2\nb\t2\n", run(program, "b\t2\na\t1\n"));
+    }
+
+    static final class Copy implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).write(Text.values(args.get(1)));
+        }
+    }
+
+    @Test
+    void anExistingOutputRefusesOnlyATestJob() throws Exception {
+        String in = Files.writeString(directory.resolve("in"), "a\n").toString();
+        String out = Files.createDirectory(directory.resolve("out")).toString();
+        assertEquals("a\n", LocalJobRunner.run(new Copy(), 1, in, out).text("main"));
+        assertEquals("a\n", LocalJobRunner.run(new Copy(), 1, in, in).text("main"));
+        assertEquals(
+                "output-exists",
+                assertThrows(RondoException.class, () -> LocalJobRunner.run(TestJob.of(Copy.class, in, out)))
+                        .code());
     }
 
     /** A class whose toString fails. */

@@ -81,20 +81,15 @@ class OutputLocationsTest {
     }
 
     @Test
-    void anOutputInsideAnInputIsRefused() {
-        List<PlannedOutput> inside = List.of(PlannedOutput.directory("main", "rondo:/in/x/out", false));
+    void anOutputMayLieInsideAnInputButNotBeOne() {
+        List<PlannedOutput> inside = List.of(PlannedOutput.directory("main", "rondo:/in/x/out", true));
+        OutputLocations.requireOtherThanInputs(
+                inside, List.of("rondo:/in", "rondo:/[ij]n/*", "rondo:/in/x/out2", "file:///in/x/out"));
         assertEquals(
                 "output-in-input",
                 assertThrows(
                                 RondoException.class,
-                                () -> OutputLocations.requireOutsideInputs(inside, List.of("rondo:/in")))
+                                () -> OutputLocations.requireOtherThanInputs(inside, List.of("rondo:/in/./x/out/")))
                         .code());
-        assertThrows(
-                RondoException.class,
-                () -> OutputLocations.requireOutsideInputs(inside, List.of("rondo:/other", "rondo:/[ij]n/*")));
-        OutputLocations.requireOutsideInputs(
-                inside, List.of("rondo:/in/x/out2", "rondo:/i", "file:///in", "rondo:/[ab]n", "rondo:/in/x/o?t/part*"));
-        OutputLocations.requireOutsideInputs(
-                List.of(PlannedOutput.directory("main", "rondo:/in/_out/x", false)), List.of("rondo:/in"));
     }
 }
