@@ -202,6 +202,28 @@ public final class MiniCluster implements AutoCloseable {
         return new NamespaceClient(masterAddresses(), through.apply(networks.rpc(PeerRole.CLIENT)), timeout);
     }
 
+    /**
+     * The earlier name of {@link #namespace()}.
+     *
+     * @deprecated use {@link #namespace()}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public NamespaceClient keeper() {
+        return namespace();
+    }
+
+    /**
+     * The earlier name of {@link #namespace(UnaryOperator, Duration)}.
+     *
+     * @deprecated use {@link #namespace(UnaryOperator, Duration)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public NamespaceClient keeper(UnaryOperator<RpcNetwork> through, Duration timeout) {
+        return namespace(through, timeout);
+    }
+
     /** The number of the storage node that is the namespace leader. Waits until there is one. */
     public int leadingNode() {
         while (true) {

@@ -35,6 +35,12 @@ public record MiniClusterSettings(
         this(data, temporary, masters, nodes, workers, settings, 1, Optional.empty());
     }
 
+    /** Settings without an export. */
+    public MiniClusterSettings(
+            Path data, boolean temporary, int masters, int nodes, int workers, Settings settings, int zooKeepers) {
+        this(data, temporary, masters, nodes, workers, settings, zooKeepers, Optional.empty());
+    }
+
     /** One daemon of each kind, in a temporary directory on a real disk. */
     public static MiniClusterSettings small() {
         return new MiniClusterSettings(ScratchDirectories.make("minicluster"), true, 1, 1, 1, Settings.of(Map.of()));

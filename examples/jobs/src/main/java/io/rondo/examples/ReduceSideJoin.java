@@ -18,7 +18,7 @@ public final class ReduceSideJoin implements Program {
     public void define(Plan plan, Args args) {
         plan.read(KeyValue.text(args.get(0)))
                 .map(Customers.class)
-                .and(plan.read(KeyValue.text(args.get(1))).map(Orders.class))
+                .union(plan.read(KeyValue.text(args.get(1))).map(Orders.class))
                 .groupBy("customer")
                 .reduce(Joined.class)
                 .write(Text.table(args.get(2)));

@@ -53,11 +53,11 @@ class OracleTest {
         @Override
         public void define(Plan plan, Args args) {
             if (args.get(2).equals("sort")) {
-                plan.read(KeyValue.text(args.get(0))).asIs().reducers(1).write(Text.table(args.get(1)));
+                plan.read(KeyValue.text(args.get(0))).reducers(1).write(Text.table(args.get(1)));
                 return;
             }
             if (args.get(2).equals("copy")) {
-                plan.read(Text.lines(args.get(0))).asIs().write(Text.values(args.get(1)));
+                plan.read(Text.lines(args.get(0))).write(Text.values(args.get(1)));
                 return;
             }
             var words = plan.read(Text.lines(args.get(0))).map(WordCount.Words.class);

@@ -150,8 +150,11 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     // Out
 
     /**
-     * Writes the records. May be called again to write the same records to a second place. All outputs of a job appear
-     * together or not at all.
+     * Writes the records. May be called again to write the same records to a second place.
+     *
+     * <p>One decision commits all outputs of a job, or none. Outputs in Rondo's store appear together, at that
+     * decision. Other directories and sinks appear one after the other right after it, so a reader may see one before
+     * the next.
      *
      * @return this dataset
      */
@@ -170,13 +173,24 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     // Earlier names
 
-    /** The earlier name of {@link #union}. */
+    /**
+     * The earlier name of {@link #union}.
+     *
+     * @deprecated use {@link #union}
+     */
+    @Deprecated
     @Override
     default Dataset<K, V> and(Dataset<K, V> other) {
         return union(other);
     }
 
-    /** Returns this dataset. It is no longer needed, since records can be written or grouped as they were read. */
+    /**
+     * Returns this dataset.
+     *
+     * @deprecated records can be written or grouped as they were read
+     */
+    @Deprecated
+    @Override
     default Dataset<K, V> asIs() {
         return this;
     }

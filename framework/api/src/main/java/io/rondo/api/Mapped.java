@@ -13,6 +13,16 @@ public interface Mapped<K, V> extends Reduced<K, V>, Shuffled<K, V> {
 
     Dataset<K, V> and(Dataset<K, V> other);
 
+    /** Like {@link #union}, for records that the program holds under this name. */
+    default Dataset<K, V> and(Mapped<K, V> other) {
+        return union(other.asIs());
+    }
+
+    /** These records under today's name. */
+    default Dataset<K, V> asIs() {
+        return (Dataset<K, V>) this;
+    }
+
     @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -33,8 +33,8 @@ public interface Plan {
     <K, V> Dataset<K, V> read(Origin<K, V> source);
 
     /**
-     * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It appears together
-     * with the job's other outputs.
+     * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It is committed
+     * with the job's other outputs; see {@link Dataset#write}.
      *
      * @param name lower case letters, digits and hyphens; must begin with a letter, but not with {@code main}
      * @throws IllegalPlan if the name is not allowed, or if another output has the same name or path

@@ -3,9 +3,14 @@ package io.rondo.api;
 import io.rondo.api.io.Source;
 import io.rondo.plan.format.RangeSource;
 
-/** Numbers, for programs that generate or compute. */
-public final class Range {
-    private Range() {}
+/** Numbers, for programs that generate or compute; see {@link #of}. */
+public record Range(long records, int tasks) {
+    public Range {
+        if (records < 0 || tasks < 1) {
+            throw new IllegalPlan(
+                    "Range.of(" + records + ", " + tasks + "): records must be 0 or more, tasks 1 or more.");
+        }
+    }
 
     /**
      * The numbers from 0 (inclusive) to {@code records} (exclusive) as keys, without values.
@@ -15,10 +20,7 @@ public final class Range {
      * @throws IllegalPlan if a number is too small
      */
     public static Source<Long, Void, ?> of(long records, int tasks) {
-        if (records < 0 || tasks < 1) {
-            throw new IllegalPlan(
-                    "Range.of(" + records + ", " + tasks + "): records must be 0 or more, tasks 1 or more.");
-        }
-        return new RangeSource(records, tasks);
+        Range range = new Range(records, tasks);
+        return new RangeSource(range.records(), range.tasks());
     }
 }

@@ -13,6 +13,7 @@ import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.format.GeneratedRecords;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Call;
 import io.rondo.plan.graph.InputPlan;
@@ -22,6 +23,7 @@ import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.graph.TaskBinding;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ final class PlanRecorder implements Plan {
     private final LooseEnds looseEnds = new LooseEnds();
     private final SharedInstances instances = new SharedInstances();
     private final boolean traced;
+    private final Map<Object, Runnable> postponed = new LinkedHashMap<>();
     private int writes;
 
     private Optional<String> name = Optional.empty();
@@ -95,6 +98,9 @@ final class PlanRecorder implements Plan {
             throw new IllegalPlan(
                     source.name() + " cannot be read. Implement Source, or make an Input with a format of your own.");
         }
+        if (files.format() instanceof GeneratedRecords<?, ?> generated) {
+            return new InputPlan<>(generated);
+        }
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");
         }
@@ -115,6 +121,10 @@ final class PlanRecorder implements Plan {
     public Counter counter(String group, String counterName) {
         CounterLimits.check(CounterNames.of(group, counterName), 0);
         return binding.counter(group, counterName);
+    }
+
+    void postpone(Object key, Runnable later) {
+        postponed.put(key, later);
     }
 
     LooseEnds looseEnds() {
@@ -193,6 +203,7 @@ final class PlanRecorder implements Plan {
 
     /** @param otherwise the job's name if the program sets none */
     JobPlan finish(String otherwise) {
+        postponed.values().forEach(Runnable::run);
         if (writes == 0) {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }

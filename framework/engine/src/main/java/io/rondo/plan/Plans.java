@@ -3,6 +3,7 @@ package io.rondo.plan;
 import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.graph.JobPlan;
@@ -67,6 +68,18 @@ public final class Plans {
     public static RecordTypes types(Dataset<?, ?> dataset) {
         Flow flow = ((RecordedDataset<?, ?>) dataset).use();
         return new RecordTypes(flow.keyType(), flow.valueType(), flow.types().positions());
+    }
+
+    /**
+     * Runs steps when the program has returned, in the order of these calls. They replace earlier steps with an equal key.
+     * A plan that is not the engine's gets them at once.
+     */
+    public static void postpone(Plan plan, Object key, Runnable steps) {
+        if (plan instanceof PlanRecorder recorder) {
+            recorder.postpone(key, steps);
+        } else {
+            steps.run();
+        }
     }
 
     private static JobPlan recorded(Program program, RecordedArguments words, boolean traced) {

@@ -255,7 +255,7 @@ class PlansTest {
     @Test
     void anOptionBehindTheProgramIsNoPath() {
         Program program =
-                (plan, args) -> plan.read(Text.lines(args.get(0))).asIs().write(Text.values(args.get(args.size() - 1)));
+                (plan, args) -> plan.read(Text.lines(args.get(0))).write(Text.values(args.get(args.size() - 1)));
         IllegalPlan refused =
                 assertThrows(IllegalPlan.class, () -> Plans.define(program, List.of("in", "out", "--overwrite")));
         assertTrue(refused.getMessage().contains("bin/submit --overwrite"), refused.getMessage());

@@ -93,7 +93,7 @@ class AttemptOutputsTest {
     }
 
     private static void describe(Plan plan, List<OutputFormat<Object, Object>> formats) {
-        var mapped = plan.read(Text.lines("in")).asIs();
+        var mapped = plan.read(Text.lines("in"));
         for (int i = 0; i < formats.size(); i++) {
             mapped.write(new Output<>("out-" + i, formats.get(i)));
         }

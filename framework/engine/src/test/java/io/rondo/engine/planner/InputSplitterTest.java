@@ -64,8 +64,7 @@ class InputSplitterTest {
 
     /** The names of the files in each split. */
     private static List<List<String>> split(Folder directory, long splitBytes) {
-        Program program =
-                (plan, args) -> plan.read(Text.lines("memory:/in")).asIs().write(Text.table("memory:/out"));
+        Program program = (plan, args) -> plan.read(Text.lines("memory:/in")).write(Text.table("memory:/out"));
         List<InputSplit> splits =
                 new InputSplitter(uri -> directory, splitBytes).split(Plans.define(program, List.of()), path -> path);
         return splits.stream()
@@ -132,7 +131,7 @@ class InputSplitterTest {
     @Test
     void tooManyMapTasksAreRefused() {
         Program program = (plan, args) ->
-                plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).asIs().write(Text.table("memory:/out"));
+                plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).write(Text.table("memory:/out"));
         InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1);
         RondoException refusal = assertThrows(
                 RondoException.class, () -> splitter.split(Plans.define(program, List.of()), path -> path));

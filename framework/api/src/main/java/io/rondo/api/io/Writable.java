@@ -1,0 +1,9 @@
+package io.rondo.api.io;
+
+/**
+ * The earlier name of {@link OutputFile}.
+ *
+ * @deprecated use {@link OutputFile}
+ */
+@Deprecated
+public interface Writable extends OutputFile {}
