@@ -8,6 +8,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -173,6 +174,7 @@ public final class JobCode implements AutoCloseable {
         } catch (IllegalPlan e) {
             throw new RondoException(ErrorKind.USER, "plan-illegal", e.getMessage(), e);
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
+            LoadedProgram.refuseOtherVersion(name, e);
             throw new RondoException(
                     ErrorKind.USER,
                     "program-missing",
@@ -181,6 +183,7 @@ public final class JobCode implements AutoCloseable {
                             + " in the job's jars. Give the libraries it needs with --libjars.",
                     e);
         } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
+            LoadedProgram.refuseOtherVersion(name, e);
             Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
             throw new RondoException(
                     ErrorKind.USER,

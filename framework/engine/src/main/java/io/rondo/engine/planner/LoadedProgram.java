@@ -136,17 +136,20 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
         try {
             return reflection.get();
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
+            refuseOtherVersion(className, e);
             String missing = e.getMessage() == null ? className : e.getMessage().replace('/', '.');
             throw RondoException.user(
                     "program-missing",
                     "There is no class " + missing + " in " + jars + ". Give the full name of the program's class, and"
                             + " libraries it needs with --libjars.");
         } catch (LinkageError e) {
+            refuseOtherVersion(className, e);
             throw RondoException.user("program-unusable", "The class " + className + " cannot be loaded: " + e);
         } catch (NoSuchMethodException e) {
             throw RondoException.user(
                     "program-unusable", "The class " + className + " has no constructor without parameters. Add one.");
         } catch (InvocationTargetException e) {
+            refuseOtherVersion(className, e);
             throw RondoException.user(
                     "program-unusable", "The constructor of " + className + " failed: " + e.getCause());
         } catch (ReflectiveOperationException e) {
@@ -154,6 +157,13 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
         } finally {
             thread.setContextClassLoader(before);
         }
+    }
+
+    /** Throws USER {@code program-unusable} if a class has failed because it does not link with Rondo's. */
+    public static void refuseOtherVersion(String className, Throwable failure) {
+        MissingClass.ofOtherVersion(failure).ifPresent(advice -> {
+            throw RondoException.user("program-unusable", "The class " + className + " cannot be loaded. " + advice);
+        });
     }
 
     private static void closeQuietly(URLClassLoader loader, RuntimeException reason) {
