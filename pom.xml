@@ -68,6 +68,7 @@
     <rondo.test.method.timeout>3 m</rondo.test.method.timeout>
 
     <archunit.version>1.4.1</archunit.version>
+    <asm.version>9.9.1</asm.version> <!-- must read the class files of the newest Java -->
     <assertj.version>3.12.2</assertj.version>
     <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -305,6 +306,16 @@
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-commons</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>

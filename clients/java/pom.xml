@@ -111,6 +111,7 @@
                         <include>org.jspecify</include>
                         <include>org.slf4j:slf4j-api</include>
                         <include>com.dynatrace.hash4j</include>
+                        <include>org.ow2.asm</include>
                         <include>com.esotericsoftware</include>
                         <include>org.objenesis</include>
                         <include>org.apache.commons:commons-compress</include>

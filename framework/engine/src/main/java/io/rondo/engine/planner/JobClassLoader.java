@@ -1,9 +1,9 @@
 package io.rondo.engine.planner;
 
 import io.rondo.base.integration.Integrations;
+import io.rondo.engine.legacy.AdaptingClassLoader;
 import java.io.IOException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.sql.Driver;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -18,10 +18,11 @@ import java.util.ServiceLoader;
  * versions of libraries than the engine. The API and the types it uses always come from the engine, and JDK classes
  * from the JDK.
  */
-public final class JobClassLoader extends URLClassLoader {
+public final class JobClassLoader extends AdaptingClassLoader {
     private static final List<String> SHARED = List.of(
             "io.rondo.api.",
             "io.rondo.plan.",
+            RUNTIME,
             "io.rondo.client.",
             "io.rondo.formats.",
             "io.rondo.jdbc.",

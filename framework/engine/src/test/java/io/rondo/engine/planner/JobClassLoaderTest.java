@@ -103,6 +103,7 @@ class JobClassLoaderTest {
                 "org.apache.commons.lang3.StringUtils",
                 "org.apache.hadoop.conf.Configuration",
                 "org.apache.log4j.Logger",
+                "org.objectweb.asm.ClassReader",
                 "org.slf4j.Logger",
                 "kotlin.Unit",
                 "scala.Option",
