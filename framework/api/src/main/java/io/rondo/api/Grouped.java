@@ -16,6 +16,8 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     @Override
     Grouped<K, V> groupBy(String... components);
 
+    // Ordering functions have a type parameter, because Java keeps no result type for a wildcard.
+
     /** Sorts each group's values by the function's results, null first. Without it, they have no particular order. */
     <O> Grouped<K, V> sortedBy(Function1<? super V, O> order);
 
