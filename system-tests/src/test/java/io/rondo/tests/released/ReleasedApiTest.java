@@ -27,7 +27,8 @@ class ReleasedApiTest {
 
     /** Seams between Rondo's own modules. */
     private static final Pattern INTERNAL =
-            Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*");
+            Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*"
+                    + "|io\\.rondo\\.minicluster\\.LogDirectory");
 
     /** Public interfaces that users only call. */
     @SuppressWarnings("deprecation")
