@@ -49,7 +49,7 @@ class DocumentsTest {
     @BeforeAll
     static void read() throws IOException {
         Path root = TestSources.root();
-        for (Path directory : List.of(root, root.resolve("docs"))) {
+        for (Path directory : List.of(root, root.resolve("docs"), root.resolve("distribution"))) {
             for (Path document : files(directory, 1, ".md")) {
                 DOCUMENTS.put(document, Files.readString(document));
             }
@@ -142,7 +142,8 @@ class DocumentsTest {
 
     @Test
     void namedSettingsExist() throws IOException {
-        assertExists(SETTING, setting -> code.contains(setting.group()));
+        Path units = TestSources.root().resolve("distribution/deploy/systemd"); // rondo.target looks like a setting
+        assertExists(SETTING, name -> code.contains(name.group()) || Files.exists(units.resolve(name.group())));
     }
 
     private interface Check {
