@@ -1,7 +1,7 @@
 package io.rondo.dfs.namespace.core;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
@@ -17,7 +17,8 @@ final class PagedMessages {
     /** Passes on each page when it is full. */
     static final class Writer {
         private final Consumer<byte[]> pages;
-        private final ByteArrayOutputStream page = new ByteArrayOutputStream();
+        private byte[] page = new byte[0];
+        private int filled;
 
         Writer(Consumer<byte[]> pages) {
             this.pages = pages;
@@ -30,10 +31,14 @@ final class PagedMessages {
 
         private void write(byte[] bytes) {
             for (int at = 0; at < bytes.length; ) {
-                int count = Math.min(bytes.length - at, PAGE - page.size());
-                page.write(bytes, at, count);
+                int count = Math.min(bytes.length - at, PAGE - filled);
+                if (filled + count > page.length) {
+                    page = Arrays.copyOf(page, Math.min(PAGE, 2 * (filled + count)));
+                }
+                System.arraycopy(bytes, at, page, filled, count);
+                filled += count;
                 at += count;
-                if (page.size() == PAGE) {
+                if (filled == PAGE) {
                     flush();
                 }
             }
@@ -41,9 +46,9 @@ final class PagedMessages {
 
         /** Passes on the last page. */
         void flush() {
-            if (page.size() > 0) {
-                pages.accept(page.toByteArray());
-                page.reset();
+            if (filled > 0) {
+                pages.accept(Arrays.copyOf(page, filled));
+                filled = 0;
             }
         }
     }
