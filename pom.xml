@@ -739,7 +739,7 @@
     </profile>
     <profile>
       <!--
-        The archive and the shaded jar for Hadoop with their tests, and Hadoop's suites, tagged "contract". Also the Maven repository of
+        The archive and the shaded jar for Hadoop with their tests, and the tests against Hadoop, tagged "contract". Also the Maven repository of
         the archive and of bin/new-job: sources, and poms that name all dependencies with the versions chosen here. Maven would else choose
         others in a project whose parent is not this one. A module stays out of it with maven.deploy.skip.
       -->

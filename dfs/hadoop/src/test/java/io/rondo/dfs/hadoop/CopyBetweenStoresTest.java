@@ -17,6 +17,7 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.util.ToolRunner;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Copies with {@code bin/fs -cp} between this store, a real HDFS and local files, and compares the checksum that all
  * three support.
  */
+@Tag("contract")
 class CopyBetweenStoresTest {
     private static final int[] LENGTHS = {0, 1, 511, 512, 513, 300_000};
 

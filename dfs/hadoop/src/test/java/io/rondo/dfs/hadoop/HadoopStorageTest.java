@@ -14,9 +14,11 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code hdfs:} on a real HDFS with one name node and one data node. */
+@Tag("contract")
 class HadoopStorageTest extends StorageContract {
     private static MiniDFSCluster hdfs;
 

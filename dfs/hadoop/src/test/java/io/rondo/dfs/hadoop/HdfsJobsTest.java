@@ -29,9 +29,11 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs jobs that read from a real HDFS and commit to it. */
+@Tag("contract")
 class HdfsJobsTest {
     private static MiniCluster cluster;
     private static FileSystem system;

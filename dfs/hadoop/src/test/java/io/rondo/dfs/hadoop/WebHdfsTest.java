@@ -24,9 +24,11 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RemoteIterator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the store with Hadoop's own client for {@code webhdfs:}. */
+@Tag("contract")
 class WebHdfsTest {
     private static final int CHUNK = 1 << 20;
 
