@@ -53,10 +53,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Of all random tests; the profile fresh-seeds lets each choose its own. -->
+    <!-- Of all random tests; the profile thorough lets each choose its own. -->
     <rondo.seed>1</rondo.seed>
     <rondo.test.groups/>
-    <rondo.test.excludedGroups>process | faults | contract</rondo.test.excludedGroups>
+    <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
@@ -732,14 +732,16 @@
       </properties>
     </profile>
     <profile>
-      <id>fresh-seeds</id>
+      <!-- Fresh seeds, the tests against Hadoop's own code (tag "contract"), and the longest searches ("exhaustive"). -->
+      <id>thorough</id>
       <properties>
+        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
         <rondo.seed/>
       </properties>
     </profile>
     <profile>
       <!--
-        The archive and the shaded jar for Hadoop with their tests, and the tests against Hadoop, tagged "contract". Also the Maven repository of
+        The archive and the shaded jar for Hadoop with their tests. Also the Maven repository of
         the archive and of bin/new-job: sources, and poms that name all dependencies with the versions chosen here. Maven would else choose
         others in a project whose parent is not this one. A module stays out of it with maven.deploy.skip.
       -->
@@ -749,7 +751,6 @@
         <module>distribution</module>
       </modules>
       <properties>
-        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
         <rondo.repository>file://${maven.multiModuleProjectDirectory}/target/repository</rondo.repository>
         <maven.deploy.skip>false</maven.deploy.skip>
         <maven.source.skip>${maven.deploy.skip}</maven.source.skip>

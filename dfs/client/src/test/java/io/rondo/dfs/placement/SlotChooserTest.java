@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How evenly the chunks of one file are spread over the nodes, for rings with different histories. */
@@ -133,12 +134,14 @@ class SlotChooserTest {
      * different weight few slots may suit a file: the limit there is three, though mostly two is reached.
      */
     @Test
+    @Tag("exhaustive")
     void aFileOf160ChunksIsSpreadByWeightWithinTwoOrThreeChunksOnAnyRing() {
         requireWithin(2, 3, 3, 3 * STEP);
     }
 
     /** This history of joins and leaves keeps the racks apart, but leaves 160 neighbouring slots without some nodes. */
     @Test
+    @Tag("exhaustive")
     void ifNeighbouringSlotsLackNodesOtherSlotsAreUsed() {
         SlotTable table = new SimulatedRing(3, 2, 3)
                 .growTo(10)
@@ -186,6 +189,7 @@ class SlotChooserTest {
 
     /** A short file is most even on heavy nodes, whose share grows fastest. The chooser must not prefer them. */
     @Test
+    @Tag("exhaustive")
     void manyShortFilesFillNodesByWeight() {
         SlotTable table = new SimulatedRing(2, 1, 3).addAtOnce(3).growTo(NODES).table();
         for (int length : new int[] {2, 5, 8}) {

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,6 +217,7 @@ class CompressedLinesTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"DEFLATE", "SNAPPY"})
+    @Tag("exhaustive")
     void aFlippedBitNeverGivesOtherLines(CompressedPieces packed) throws Exception {
         byte[] text = text(40);
         byte[] file = packed.pack(Arrays.copyOf(text, 300), Arrays.copyOfRange(text, 300, text.length));

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests very deep directories, and directories with thousands of snapshots. */
@@ -78,6 +79,7 @@ class LargeTreesTest {
 
     /** Earlier versions had no limit for the depth of directories. */
     @Test
+    @Tag("exhaustive")
     void aVeryDeepTreeWithSnapshotsIsRemoved() {
         String step = "/d".repeat(1_000);
         makeDirectories("/other");
@@ -129,6 +131,7 @@ class LargeTreesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLargeDirectoryIsRemovedAtOnceAndItsChunksInParts() {
         ask(NamespaceCores.firstReport());
         Set<ChunkId> all = makeFiles("/large", 60_000);

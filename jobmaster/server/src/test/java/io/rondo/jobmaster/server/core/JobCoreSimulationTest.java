@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * failing, drained or dying, with lost, repeated and late messages, and with store calls that run twice.
  * {@code -Drondo.history=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
  */
+@Tag("exhaustive")
 class JobCoreSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 250);
     private static final int ENOUGH = 5;
