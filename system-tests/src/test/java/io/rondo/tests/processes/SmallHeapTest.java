@@ -1,4 +1,4 @@
-package io.rondo.examples;
+package io.rondo.tests.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
