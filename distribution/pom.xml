@@ -55,6 +55,11 @@
       <artifactId>rondo-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- An HDFS for the tests. With its Netty, Maven would give parts of the engine's the scope test, and the archive would lack them. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>

@@ -15,10 +15,6 @@
   <name>rondo-simulation</name>
   <description>Simulated clocks, disks and faults, fuzzers and checkers, for Rondo's own tests.</description>
 
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.rondo</groupId>

@@ -23,7 +23,13 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-engine</artifactId>
-      <scope>provided</scope>
+      <!-- Its types and codecs need none of the daemons' libraries. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.rondo</groupId>
+          <artifactId>rondo-base</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>de.siegmar</groupId>

@@ -35,6 +35,7 @@ public final class Codecs {
     private static <S> S find(Class<S> service) {
         return ServiceLoader.load(service, Codecs.class.getClassLoader())
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new IllegalStateException(
+                        "Codecs needs Rondo's engine: add the artifact io.rondo:rondo-engine to the class path."));
     }
 }
