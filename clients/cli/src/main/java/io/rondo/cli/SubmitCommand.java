@@ -67,7 +67,7 @@ public final class SubmitCommand extends Command {
         options.addOption(
                 option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
-        options.addOption(option("explain", null, "print the job's stages with the program's lines, and run nothing"));
+        options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors"));
 
         options.addOption(option(

@@ -26,7 +26,7 @@ public record Holder(String name, List<String> hosts, Set<PeerRole> roles, boole
             throw RondoException.user(
                     "bad-name",
                     Json.quote(name)
-                            + " cannot be a person's name. It has up to 64 of the characters A-Z a-z 0-9 _ . @ -, and "
+                            + " cannot be a user's name. It has up to 64 of the characters A-Z a-z 0-9 _ . @ -, and "
                             + Principal.ENGINE + " is the engine's own.");
         }
         return new Holder(name, List.of(), Set.of(PeerRole.CLIENT), false);
