@@ -101,6 +101,17 @@ class ExamplesTest {
     }
 
     @Test
+    void aJobsTotalsLeaveOutWhatEachShuffleGot(MiniCluster cluster) throws IOException {
+        JobStatus status = cluster.run(WordCount.class, 1, file("in", "a b a\n").toString(), out());
+        assertEquals(1, status.counters().get("rondo.map-input-records"));
+        assertEquals(
+                List.of(),
+                status.counters().keySet().stream()
+                        .filter(name -> name.startsWith("rondo.shuffle-1"))
+                        .toList());
+    }
+
+    @Test
     void teraSortEqualsASortOfTheLines(MiniCluster cluster) throws IOException {
         String rows = directory.resolve("rows").toString();
         assertSucceeded(cluster.run(TeraGen.class, 0, "20000", rows));

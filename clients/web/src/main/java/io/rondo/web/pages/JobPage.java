@@ -25,7 +25,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.plan.CounterNames;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
@@ -45,8 +44,6 @@ record JobPage(JobProfile job) {
         boolean waited =
                 diagnosis.findings().stream().anyMatch(finding -> finding.cause() == Finding.Cause.WAITING_FOR_SLOTS);
         JobStatus status = job.status();
-        Map<String, Long> totals = new TreeMap<>(status.counters());
-        totals.keySet().removeIf(ShuffleCounters::include); // the graph has them
         return Page.of(
                 Area.JOBS,
                 status.name() + " " + status.job(),
@@ -92,7 +89,7 @@ record JobPage(JobProfile job) {
                 tag("div", StageSection.all(job)),
                 tag(
                         "div.halves",
-                        section("counters", "Counters", counters(totals)),
+                        section("counters", "Counters", counters(status.counters())),
                         section("settings", "Program and settings", settings())));
     }
 

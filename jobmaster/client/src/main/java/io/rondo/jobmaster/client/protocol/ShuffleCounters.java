@@ -1,5 +1,8 @@
 package io.rondo.jobmaster.client.protocol;
 
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * Names the counters of what a task has sent to each of its stage's shuffles, after folding: {@code
  * rondo.shuffle-1-records}, {@code rondo.shuffle-2-records} and so on.
@@ -22,8 +25,10 @@ public final class ShuffleCounters {
         return PREFIX + (shuffle + 1) + "-bytes";
     }
 
-    /** Whether a counter is one of these. Their sums over several stages mean nothing. */
-    public static boolean include(String name) {
-        return name.startsWith(PREFIX);
+    /** The totals of a job without these counters, whose sums over several stages mean nothing. */
+    public static Map<String, Long> without(Map<String, Long> totals) {
+        Map<String, Long> others = new TreeMap<>(totals);
+        others.keySet().removeIf(name -> name.startsWith(PREFIX));
+        return others;
     }
 }

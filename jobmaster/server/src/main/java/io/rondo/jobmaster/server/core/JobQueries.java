@@ -12,6 +12,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobWait;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
@@ -89,7 +90,7 @@ final class JobQueries {
             throw RondoException.user(
                     "stale-effect", job.id() + " is " + job.state() + ": " + ask.effect() + " comes late.");
         }
-        return new StoreJob(job.id(), job.submission(), job.manifests(), job.counters());
+        return new StoreJob(job.id(), job.submission(), job.manifests(), ShuffleCounters.without(job.counters()));
     }
 
     QueueQueries queues(long now) {
@@ -114,7 +115,7 @@ final class JobQueries {
                 progress.reduces(),
                 job.state() == JobState.SUCCEEDED ? null : job.failure(),
                 job.current().note(),
-                live.counters(job),
+                ShuffleCounters.without(live.counters(job)),
                 progress.stages(),
                 job.submission().queue(),
                 waiting);
