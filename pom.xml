@@ -60,8 +60,6 @@
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
-    <!-- Three in such modules that no other can be built beside. -->
-    <rondo.test.forksAlone>3</rondo.test.forksAlone>
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
     <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
     <rondo.test.pages/>
@@ -863,7 +861,6 @@
         <rondo.seed/>
         <rondo.test.groups>process</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
-        <rondo.test.forksAlone>1</rondo.test.forksAlone>
         <rondo.test.seconds>3600</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>
         <rondo.test.excludedGroups/>
@@ -877,7 +874,6 @@
         <rondo.seed/>
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
-        <rondo.test.forksAlone>1</rondo.test.forksAlone>
         <rondo.test.jvm/>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>100 m</rondo.test.method.timeout>

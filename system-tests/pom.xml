@@ -16,7 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <rondo.test.forks>${rondo.test.forksAlone}</rondo.test.forks>
+    <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
   <description>The whole system in one JVM.</description>
 
   <properties>
-    <rondo.test.forks>${rondo.test.forksAlone}</rondo.test.forks>
+    <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 
   <dependencies>

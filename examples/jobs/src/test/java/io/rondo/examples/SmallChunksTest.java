@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Jobs on three nodes with very small chunks, so that even the manifest of an output has many. Checks which chunks are
  * kept and which are deleted.
  */
+@Tag("exhaustive")
 class SmallChunksTest {
     private static final int REDUCERS = 12;
     private static final int NODES = 3;

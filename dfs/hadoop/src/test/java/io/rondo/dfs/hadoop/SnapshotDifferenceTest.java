@@ -14,9 +14,11 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.SnapshotDiffReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Makes the same changes in both stores, and compares the reports. */
+@Tag("contract")
 class SnapshotDifferenceTest {
     private static final Path ROOT = new Path("/compared");
 

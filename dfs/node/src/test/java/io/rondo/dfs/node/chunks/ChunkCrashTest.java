@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * Afterwards acknowledged chunks must be there, others completely or not at all, and durably deleted ones must stay
  * deleted.
  */
+@Tag("exhaustive")
 class ChunkCrashTest {
     private static final Path ROOT = Path.of("/srv/rondo/storage");
     private static final ChunkId ONE = new ChunkId("i1", 0, 11, 77);

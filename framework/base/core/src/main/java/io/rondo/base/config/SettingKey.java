@@ -17,7 +17,7 @@ public enum SettingKey {
             "rondo.groups",
             "",
             SettingRule.TEXT,
-            "A file in the format of /etc/group from which masters and storage nodes take people's "
+            "A file in the format of /etc/group from which masters and storage nodes take users' "
                     + "groups; if empty, they ask their host."),
     AUDIT_LOG(
             "rondo.audit-log",

@@ -171,13 +171,16 @@ class GrpcNetworkTest extends RpcContract {
         try (RpcNetwork network = network();
                 ServerSocket hangsUp = new ServerSocket(0)) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {
-                for (int i = 0; i < connections; i++) {
-                    try (Socket connection = hangsUp.accept()) {
-                        connection.getOutputStream().write(emptySettings);
-                        connection.getInputStream().read();
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
+                // Closed at the end, or the last calls would wait in its backlog until their deadline.
+                try (hangsUp) {
+                    for (int i = 0; i < connections; i++) {
+                        try (Socket connection = hangsUp.accept()) {
+                            connection.getOutputStream().write(emptySettings);
+                            connection.getInputStream().read();
+                        }
                     }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
             });
             RpcClient client = network.client(new Address("127.0.0.1", hangsUp.getLocalPort()));
