@@ -101,7 +101,9 @@ build() { # name, modules, a profile that has them
     printf 'Building Rondo, once (%s)...\n' "$1" >&2
     local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory
     started=$(mktemp)
+    resource_names >"$started"
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
+    if [ -f "$stamp" ] && ! cmp -s "$started" "$stamp"; then afresh=clean; fi # and goes on packing a resource that is gone
     : >"$unfinished"
     maven_build "-Pquick${3:+,$3}" -pl "$2" -am ${afresh:+"$afresh"} package dependency:build-classpath \
       -DincludeScope=runtime -Dmdep.outputFile=target/runtime.classpath
@@ -125,6 +127,10 @@ build() { # name, modules, a profile that has them
     mv "$started" "$stamp" # last, and as old as the build's beginning, so that an edit meanwhile is noticed
   fi
   unlock
+}
+
+resource_names() {
+  (cd "$root" && find . \( -name target -o -name '.?*' \) -prune -o -type f -path '*/src/main/resources/*' -print | LC_ALL=C sort)
 }
 
 copy_jars() { # a module's target, directory, the directory whose jars are left out

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,28 @@ class LaunchScriptTest {
         } finally {
             second.destroyForcibly();
         }
+    }
+
+    /** A service file that has moved to another module would stay in the jar of the first, and name a missing class. */
+    @Test
+    void aCloneIsBuiltAfreshOnceAResourceIsGone() throws Exception {
+        write("one/src/main/resources/META-INF/services/Hook", "Provider");
+        write("one/target/rondo-one.jar", "");
+        write("one/target/runtime.classpath", "");
+        Process bash = bash("JAVA_HOME='" + System.getProperty("java.home") + "'; " + """
+                root=$1
+                is_current() { false; }
+                maven_build() { if [[ " $* " == *' clean '* ]]; then echo afresh; else echo incremental; fi; }
+                build engine one
+                build engine one
+                mv "$root/one/src" "$root/two"
+                build engine one
+                build engine one
+                """);
+        assertEquals(
+                List.of("incremental", "incremental", "afresh", "incremental"),
+                bash.inputReader().lines().toList());
+        assertEquals(0, bash.waitFor());
     }
 
     @Test
