@@ -68,7 +68,12 @@ class ArchitectureTest {
                     "Curator and ZooKeeper",
                     List.of("org.apache.curator..", "org.apache.zookeeper.."),
                     "io.rondo.coordination.zookeeper"),
-            new Confinement("ASM", List.of("org.objectweb.asm.."), "io.rondo.engine.legacy"),
+            new Confinement(
+                    "ASM",
+                    List.of("org.objectweb.asm.."),
+                    "io.rondo.engine.legacy",
+                    "io.rondo.plan.usage",
+                    "io.rondo.plan.loop"),
             new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.plan.aggregate"),
             new Confinement("Prometheus", List.of("io.prometheus.."), "io.rondo.command.monitoring"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),

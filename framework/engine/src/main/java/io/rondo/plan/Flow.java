@@ -7,6 +7,7 @@ import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
 import io.rondo.plan.graph.Call;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
@@ -78,13 +79,23 @@ record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
 
     /** Adds a mapper that emits each key at most once. */
     Flow mapValues(String verb, StepTypes types, Object function, Mapper<Object, Object, Object, Object> mapper) {
-        return then(verb, new Action.Each(() -> mapper, Code.KEEPS_KEYS), types, function)
+        return mapValues(verb, types, function, Form.OPAQUE, mapper);
+    }
+
+    Flow mapValues(
+            String verb, StepTypes types, Object function, Form form, Mapper<Object, Object, Object, Object> mapper) {
+        return then(verb, new Action.Each(() -> mapper, Code.KEEPS_KEYS, form), types, function)
                 .with(keys);
     }
 
     /** Adds a mapper that emits other keys. */
     Flow mapKeys(String verb, StepTypes types, Object function, Mapper<Object, Object, Object, Object> mapper) {
-        return then(verb, new Action.Each(() -> mapper, Code.CHANGES_KEYS), types, function);
+        return mapKeys(verb, types, function, Form.OPAQUE, mapper);
+    }
+
+    Flow mapKeys(
+            String verb, StepTypes types, Object function, Form form, Mapper<Object, Object, Object, Object> mapper) {
+        return then(verb, new Action.Each(() -> mapper, Code.CHANGES_KEYS, form), types, function);
     }
 
     /** Adds a shuffle without a reducer. */

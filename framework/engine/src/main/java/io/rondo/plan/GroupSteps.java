@@ -11,6 +11,7 @@ import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
 import java.util.Optional;
@@ -112,9 +113,10 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                         verb,
                         Flow.INTERNAL,
                         new Object[] {functions, grouping},
+                        new Form.Start(aggregation),
                         (key, value, out) -> out.emit(key, start.apply(value)))
                 .gather(verb, format, Flow.INTERNAL, grouping)
-                .mapValues(verb, types, functions, aggregation.finish())
+                .mapValues(verb, types, functions, new Form.Finish(aggregation), aggregation.finish())
                 .with(Keys.UNIQUE);
     }
 

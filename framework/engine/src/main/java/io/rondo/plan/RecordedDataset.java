@@ -16,6 +16,7 @@ import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.StepTypes;
 import java.io.Serializable;
@@ -71,6 +72,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                         "map",
                         resultsOf("map", function),
                         function,
+                        new Form.MapValue((Function1<Object, Object>) function),
                         (key, value, out) -> out.emit(key, function.apply((V) value))));
     }
 
@@ -82,6 +84,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                         verb,
                         resultsOf(verb, function),
                         function,
+                        new Form.MapWithKey((Function2<Object, Object, Object>) function),
                         (key, value, out) -> out.emit(key, function.apply((K) key, (V) value))));
     }
 
@@ -90,7 +93,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         StepTypes types = flow.types()
                 .withValues(() ->
                         DataType.of(ResultTypes.of(function, "flatMap").type().getComponentType()));
-        Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, (key, value, out) -> {
+        Form form = new Form.FlatMap((Function1<Object, Object>) (Function1<?, ?>) function);
+        Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, form, (key, value, out) -> {
             for (Object element :
                     Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an array")) {
                 out.emit(key, element);
@@ -101,11 +105,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public Dataset<K, V> filter(Function1<? super V, Boolean> test) {
-        return new RecordedDataset<>(use("filter", test).mapValues("filter", flow.types(), test, (key, value, out) -> {
-            if (test.apply((V) value)) {
-                out.emit(key, value);
-            }
-        }));
+        Form form = new Form.Filter((Function1<Object, Object>) (Function1<?, ?>) test);
+        return new RecordedDataset<>(use("filter", test)
+                .mapValues("filter", flow.types(), test, form, (key, value, out) -> {
+                    if (test.apply((V) value)) {
+                        out.emit(key, value);
+                    }
+                }));
     }
 
     @Override
@@ -116,7 +122,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     private Flow keyed(String verb, Function1<? super V, ?> function) {
         StepTypes types =
                 new StepTypes(() -> ResultTypes.of(function, verb), flow.types().values(), false);
-        return use(verb, function).mapKeys(verb, types, function, (before, value, out) -> {
+        Form form = new Form.KeyBy((Function1<Object, Object>) function);
+        return use(verb, function).mapKeys(verb, types, function, form, (before, value, out) -> {
             Object key = function.apply((V) value);
             if (key == null) {
                 throw new IllegalArgumentException("The function of " + verb + " returned null, which cannot be a key."
@@ -233,9 +240,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         Flow that = other(verb, other);
         common(verb, "keys", flow.types().keys(), that.types().keys());
         Action join = new Action.Join(
-                type, flow.hashed(verb), that.hashed(verb), flow.valueType(), that.valueType(), (Function2<
-                                Object, Object, Object>)
-                        result);
+                type,
+                flow.hashed(verb),
+                that.hashed(verb),
+                flow.valueType(),
+                that.valueType(),
+                (Function2<Object, Object, Object>) result,
+                false);
         return both(verb, that, join, resultsOf(verb, result), result);
     }
 

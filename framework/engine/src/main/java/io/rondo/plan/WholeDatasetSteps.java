@@ -10,6 +10,7 @@ import io.rondo.plan.codec.NullFirstCodec;
 import io.rondo.plan.codec.Orders;
 import io.rondo.plan.codec.Pair;
 import io.rondo.plan.codec.ResultTypes;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
 import java.util.Optional;
@@ -30,12 +31,18 @@ final class WholeDatasetSteps {
                 Optional.empty(),
                 false,
                 partitions);
-        return flow.mapKeys("distinct", Flow.INTERNAL, null, (key, value, out) -> out.emit(value, 0L))
+        return flow.mapKeys(
+                        "distinct",
+                        Flow.INTERNAL,
+                        null,
+                        new Form.ValueAsKey(),
+                        (key, value, out) -> out.emit(value, 0L))
                 .gather("distinct", format, Flow.INTERNAL)
                 .mapKeys(
                         "distinct",
                         StepTypes.of(VOID, flow.valueType()),
                         null,
+                        new Form.KeyAsValue(),
                         (value, zero, out) -> out.emit(null, value));
     }
 

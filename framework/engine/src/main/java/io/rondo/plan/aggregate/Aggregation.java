@@ -9,6 +9,7 @@ import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import java.util.Iterator;
+import java.util.Optional;
 
 /**
  * Turns the values of a group into results, by way of partial results. For one thread.
@@ -17,12 +18,22 @@ import java.util.Iterator;
  * @param merge may change and return one of its arguments
  * @param partials encodes partial results
  * @param finish emits the results of a group's partial result under the group's key
+ * @param columnar empty if its states cannot be held in columns
  */
 public record Aggregation(
         Function1<Object, Object> start,
         Combiner<Object> merge,
         Codec<Object> partials,
-        Mapper<Object, Object, Object, Object> finish) {
+        Mapper<Object, Object, Object, Object> finish,
+        Optional<Columnar> columnar) {
+
+    public Aggregation(
+            Function1<Object, Object> start,
+            Combiner<Object> merge,
+            Codec<Object> partials,
+            Mapper<Object, Object, Object, Object> finish) {
+        this(start, merge, partials, finish, Optional.empty());
+    }
     /** Finishes an aggregation whose partial result is its result. */
     public static final Mapper<Object, Object, Object, Object> AS_IT_IS = (key, partial, out) -> out.emit(key, partial);
 

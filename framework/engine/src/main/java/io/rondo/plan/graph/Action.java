@@ -23,7 +23,11 @@ public sealed interface Action {
     record Read(int input) implements Action {}
 
     /** Maps one record after the other. */
-    record Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code) implements Action {}
+    record Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code, Form form) implements Action {
+        public Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code) {
+            this(mapper, code, Form.OPAQUE);
+        }
+    }
 
     /** Passes on the records of all its inputs. */
     record Union() implements Action {}
@@ -36,19 +40,29 @@ public sealed interface Action {
     record Gather(ShuffleFormat format, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer, Code code)
             implements Action {}
 
-    /** Joins two inputs. The function takes two values, or two Iterables in a cogroup. */
+    /**
+     * Joins two inputs.
+     *
+     * @param result the user's function of two values, or of two Iterables in a cogroup
+     * @param exchanged whether it takes the right side first
+     */
     record Join(
             JoinType type,
             ShuffleFormat left,
             ShuffleFormat right,
             DataType leftType,
             DataType rightType,
-            Function2<Object, Object, Object> function)
+            Function2<Object, Object, Object> result,
+            boolean exchanged)
             implements Action {
         /** The same join with its sides exchanged. */
         public Join swapped() {
-            return new Join(
-                    type.swapped(), right, left, rightType, leftType, (one, other) -> function.apply(other, one));
+            return new Join(type.swapped(), right, left, rightType, leftType, result, !exchanged);
+        }
+
+        /** The user's function, taking the left side first. */
+        public Function2<Object, Object, Object> function() {
+            return exchanged ? (one, other) -> result.apply(other, one) : result;
         }
     }
 

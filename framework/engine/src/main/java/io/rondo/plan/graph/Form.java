@@ -1,0 +1,43 @@
+package io.rondo.plan.graph;
+
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.plan.aggregate.Aggregation;
+
+/**
+ * What the mapper of an {@link Action.Each} does. An engine that knows the form can do the same on columns, and can
+ * ask the user's function which components it reads.
+ */
+public sealed interface Form {
+    Form OPAQUE = new Opaque();
+
+    /** Only the mapper knows. */
+    record Opaque() implements Form {}
+
+    /** Replaces the value by the function's result. */
+    record MapValue(Function1<Object, Object> function) implements Form {}
+
+    /** Replaces the value by the function's result for key and value. */
+    record MapWithKey(Function2<Object, Object, Object> function) implements Form {}
+
+    /** Replaces the value by each element of the function's result. */
+    record FlatMap(Function1<Object, Object> function) implements Form {}
+
+    /** Keeps the records whose value passes the test. */
+    record Filter(Function1<Object, Object> test) implements Form {}
+
+    /** Replaces the key by the function's result for the value. */
+    record KeyBy(Function1<Object, Object> function) implements Form {}
+
+    /** Makes the value the key, with 0 as its value, for a shuffle that keeps one record of each key. */
+    record ValueAsKey() implements Form {}
+
+    /** Makes the key the value, without a key. */
+    record KeyAsValue() implements Form {}
+
+    /** Replaces the value by its partial result, for a shuffle that folds these. */
+    record Start(Aggregation aggregation) implements Form {}
+
+    /** Replaces the partial result of a group by its results. */
+    record Finish(Aggregation aggregation) implements Form {}
+}
