@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A format whose values are records and whose keys are positions. It reports bad data as {@link CheckedReader} does.
+ * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
  */
 public abstract class RowInput<R> implements InputFormat<Long, R> {
     protected final RowType<R> type;
@@ -23,8 +23,19 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
     }
 
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */
-    protected abstract SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns)
-            throws IOException;
+    protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Whether the format implements {@link #batches}, and not {@link #reader}. */
+    protected boolean readsBatches() {
+        return false;
+    }
+
+    /** Like {@link #batches}, for a format that reads single records. */
+    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        throw new UnsupportedOperationException();
+    }
 
     /** The files of a path in this format. */
     public final Input<Long, R> at(String path) {
@@ -33,6 +44,9 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
 
     @Override
     public final RecordReader<Long, R> open(InputFile file, FileSlice slice) {
+        if (readsBatches()) {
+            return new BatchedRows<>(this, format, file, slice);
+        }
         return new CheckedReader<>(
                 format,
                 file,

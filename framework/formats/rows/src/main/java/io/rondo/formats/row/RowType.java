@@ -222,12 +222,27 @@ public final class RowType<R> implements ColumnType {
     private BadValue refusal(Object[] values, Throwable cause) {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && fields.get(i).type() instanceof ScalarType scalar && !scalar.nullable()) {
-                return new BadValue("the value is missing, and " + scalar + " cannot be null. Declare it as "
-                                + scalar.javaClass().getSimpleName())
-                        .in(fields.get(i).name());
+                return missing(i);
             }
         }
+        return refusal(cause);
+    }
+
+    /** The failure of a row for which the constructor has thrown. */
+    public BadValue refusal(Throwable cause) {
         return new BadValue("the constructor of " + this + " threw " + cause, cause);
+    }
+
+    /** The failure of a row that has no value for a primitive field. */
+    public BadValue missing(int field) {
+        return new BadValue("the value is missing, and " + fields.get(field).type() + " cannot be null. Declare it as "
+                        + classOf(field).getSimpleName())
+                .in(fields.get(field).name());
+    }
+
+    /** The class of a scalar field's values, which is the box of a primitive; Object for a nested field. */
+    public Class<?> classOf(int field) {
+        return fields.get(field).type() instanceof ScalarType scalar ? scalar.javaClass() : Object.class;
     }
 
     /** The value of a record's field. */
