@@ -71,6 +71,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      */
     <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
 
+    /** Like {@link #sortedBy}, the largest first and null last. */
+    <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order);
+
     /**
      * The records with the largest results of the function, the largest first, in one part file. Null is the smallest
      * result. Ties are broken by the records' bytes, so each run keeps the same records.
@@ -78,6 +81,18 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * @param count 1 or more; so many records must fit into a task's memory
      */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
+
+    /** Like {@link #top}, the records with the smallest results, the smallest first. */
+    <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order);
+
+    /**
+     * At most so many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
+     * in their order; of others any, but the same in each run. Right after the sort, a count of up to 10,000 spares
+     * the sorting. All input is read in any case.
+     *
+     * @param count 0 or more
+     */
+    Dataset<K, V> limit(int count);
 
     // Two datasets, by equal keys
 
@@ -93,6 +108,45 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     /** Like {@link #leftJoin}, and a result with null on the left for each value there that has no partner. */
     <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
+
+    /** The records that have a partner, each once however many it has. */
+    Dataset<K, V> semiJoin(Dataset<K, ?> other);
+
+    /** The records that have no partner, as with {@code NOT EXISTS} in SQL. */
+    Dataset<K, V> antiJoin(Dataset<K, ?> other);
+
+    /**
+     * Joins by the results of two functions, whatever keys the datasets have: {@code orders.join(customers,
+     * Order::customer, Customer::id, Invoice::new)}. Both functions return the same type, and their result is the key
+     * afterwards.
+     */
+    <K2, W, R> Dataset<K2, R> join(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result);
+
+    /** {@link #leftJoin(Dataset, Function2)} by the results of two functions. */
+    <K2, W, R> Dataset<K2, R> leftJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result);
+
+    /** {@link #fullJoin(Dataset, Function2)} by the results of two functions. */
+    <K2, W, R> Dataset<K2, R> fullJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result);
+
+    /** {@link #semiJoin(Dataset)} by the results of two functions. */
+    <K2, W> Dataset<K2, V> semiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
+
+    /** {@link #antiJoin(Dataset)} by the results of two functions. */
+    <K2, W> Dataset<K2, V> antiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
 
     /**
      * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number

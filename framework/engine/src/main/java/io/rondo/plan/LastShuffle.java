@@ -15,6 +15,10 @@ sealed interface LastShuffle {
      */
     record OfGroups(Flow input, Grouping grouping) implements LastShuffle {}
 
-    /** A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen. */
-    record ByOtherKey(IntFunction<Flow> withPartitions) implements LastShuffle {}
+    /**
+     * A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen.
+     *
+     * @param first finds so many of its first records without the shuffle; null unless it is a sort
+     */
+    record ByOtherKey(IntFunction<Flow> withPartitions, IntFunction<Flow> first) implements LastShuffle {}
 }

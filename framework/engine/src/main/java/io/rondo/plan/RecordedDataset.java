@@ -54,9 +54,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         return use();
     }
 
-    private Flow other(String verb, Dataset<?, ?> dataset) {
-        if (dataset instanceof RecordedDataset<?, ?> recorded && recorded.flow.plan() == flow.plan()) {
-            return recorded.use();
+    private <L, W> RecordedDataset<L, W> other(String verb, Dataset<L, W> dataset) {
+        if (dataset instanceof RecordedDataset<L, W> recorded && recorded.flow.plan() == flow.plan()) {
+            return recorded;
         }
         throw new IllegalPlan(verb + " needs two datasets of one plan. Read both with the plan that define is given.");
     }
@@ -154,7 +154,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public Dataset<K, V> union(Dataset<K, V> other) {
-        Flow that = other("union", other);
+        Flow that = other("union", other).use();
         StepTypes types = new StepTypes(
                 common("union", "keys", flow.types().keys(), that.types().keys()),
                 common("union", "values", flow.types().values(), that.types().values()),
@@ -192,25 +192,58 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public <O> Dataset<K, V> sortedBy(Function1<? super V, O> order) {
-        Flow records = use("sortedBy", order).calling("sortedBy", "");
-        return resizable(
-                partitions -> WholeDatasetSteps.sortedBy(records, (Function1<Object, Object>) order, partitions));
+        return sortedBy("sortedBy", order, false);
+    }
+
+    @Override
+    public <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order) {
+        return sortedBy("sortedByDescending", order, true);
+    }
+
+    private Dataset<K, V> sortedBy(String verb, Function1<? super V, ?> order, boolean descending) {
+        Flow records = use(verb, order).calling(verb, "");
+        RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
+        IntFunction<Flow> sorted = partitions -> WholeDatasetSteps.sortedBy(verb, records, sort, partitions);
+        IntFunction<Flow> first = count -> WholeDatasetSteps.first("limit", records, count, sort);
+        return new RecordedDataset<>(sorted.apply(0), new LastShuffle.ByOtherKey(sorted, first));
     }
 
     @Override
     public <O> Dataset<K, V> top(int count, Function1<? super V, O> order) {
-        Flow top = WholeDatasetSteps.top(use("top", order), count, (Function1<Object, Object>) order);
+        return first("top", count, order, true);
+    }
+
+    @Override
+    public <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order) {
+        return first("bottom", count, order, false);
+    }
+
+    private Dataset<K, V> first(String verb, int count, Function1<? super V, ?> order, boolean descending) {
+        Flow records = use(verb, order);
+        RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
+        return inOnePart(verb, WholeDatasetSteps.first(verb, records, count, sort));
+    }
+
+    @Override
+    public Dataset<K, V> limit(int count) {
+        if (count < 0) {
+            throw new IllegalPlan("limit(" + count + "): the count must be 0 or more.");
+        }
+        return inOnePart("limit", WholeDatasetSteps.limit(use(), last, count));
+    }
+
+    private static <K, V> Dataset<K, V> inOnePart(String verb, Flow records) {
         return resizable(partitions -> {
             if (partitions > 1) {
-                throw new IllegalPlan("top leaves its records in one part file, not in " + partitions
+                throw new IllegalPlan(verb + " leaves its records in one part file, not in " + partitions
                         + ". Leave out reducers, or put sortedBy between the two.");
             }
-            return top;
+            return records;
         });
     }
 
     private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {
-        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps));
+        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps, null));
     }
 
     @Override
@@ -235,11 +268,87 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                 joined("cogroup", JoinType.COGROUP, other, result).with(Flow.Keys.UNIQUE));
     }
 
+    @Override
+    public Dataset<K, V> semiJoin(Dataset<K, ?> other) {
+        return new RecordedDataset<>(filtered("semiJoin", JoinType.SEMI, other));
+    }
+
+    @Override
+    public Dataset<K, V> antiJoin(Dataset<K, ?> other) {
+        return new RecordedDataset<>(filtered("antiJoin", JoinType.ANTI, other));
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> join(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("join", key).join(other("join", other).side("join", otherKey), result);
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> leftJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("leftJoin", key).leftJoin(other("leftJoin", other).side("leftJoin", otherKey), result);
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> fullJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("fullJoin", key).fullJoin(other("fullJoin", other).side("fullJoin", otherKey), result);
+    }
+
+    @Override
+    public <K2, W> Dataset<K2, V> semiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        return side("semiJoin", key).semiJoin(other("semiJoin", other).side("semiJoin", otherKey));
+    }
+
+    @Override
+    public <K2, W> Dataset<K2, V> antiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        return side("antiJoin", key).antiJoin(other("antiJoin", other).side("antiJoin", otherKey));
+    }
+
+    /** These values under the keys of a join. */
+    private <K2> Dataset<K2, V> side(String verb, Function1<? super V, K2> key) {
+        Flow keyed = keyed(verb, key);
+        // For an int and a long, the compiler infers their common superclass, and accepts the program.
+        if (keyed.keyType().type() == Number.class) {
+            throw new IllegalPlan(verb + " needs keys of one type, and its functions return different kinds of numbers."
+                    + " Convert one of them, as in order -> (long) order.customer().");
+        }
+        return new RecordedDataset<>(keyed);
+    }
+
     private Flow joined(String verb, JoinType type, Dataset<?, ?> other, Function2<?, ?, ?> result) {
         Refusals.requireArgument(result, verb);
-        Flow that = other(verb, other);
+        Flow that = other(verb, other).use();
+        return both(verb, that, action(verb, type, that, result), resultsOf(verb, result), result);
+    }
+
+    /** A join that chooses among these records. Of the others, only the keys travel. */
+    private Flow filtered(String verb, JoinType type, Dataset<?, ?> other) {
+        Flow that = other(verb, other).use();
+        Flow keys = that.mapValues(
+                verb,
+                that.types().withValues(() -> DataType.of(Void.class)),
+                null,
+                new Form.MapValue(value -> null),
+                (key, value, out) -> out.emit(key, null));
+        return both(verb, keys, action(verb, type, keys, (left, right) -> left), flow.types(), null);
+    }
+
+    private Action action(String verb, JoinType type, Flow that, Function2<?, ?, ?> result) {
         common(verb, "keys", flow.types().keys(), that.types().keys());
-        Action join = new Action.Join(
+        return new Action.Join(
                 type,
                 flow.hashed(verb),
                 that.hashed(verb),
@@ -247,7 +356,6 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                 that.valueType(),
                 (Function2<Object, Object, Object>) result,
                 false);
-        return both(verb, that, join, resultsOf(verb, result), result);
     }
 
     @Override

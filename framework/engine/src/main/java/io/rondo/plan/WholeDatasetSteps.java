@@ -1,15 +1,16 @@
 package io.rondo.plan;
 
-import io.rondo.api.Function1;
-import io.rondo.plan.aggregate.Aggregation;
+import io.rondo.api.Function2;
 import io.rondo.plan.aggregate.Top;
+import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.NullFirstCodec;
 import io.rondo.plan.codec.Orders;
 import io.rondo.plan.codec.Pair;
-import io.rondo.plan.codec.ResultTypes;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Action.Code;
 import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
@@ -19,6 +20,9 @@ import java.util.function.UnaryOperator;
 /** Records the steps over all records of a dataset. Each shuffles the records under another key, and restores them. */
 final class WholeDatasetSteps {
     private static final DataType VOID = DataType.of(Void.class);
+
+    /** A larger limit of sorted records is taken from a real sort, which needs no memory for them. */
+    private static final int MAX_SELECTED = 10_000;
 
     private WholeDatasetSteps() {}
 
@@ -47,42 +51,68 @@ final class WholeDatasetSteps {
     }
 
     /** @param partitions 0 if the engine chooses their number */
-    static Flow sortedBy(Flow flow, Function1<Object, Object> order, int partitions) {
+    static Flow sortedBy(String verb, Flow flow, RecordOrder order, int partitions) {
+        Codec<Object> ranks = Orders.codec(order.type(), verb);
         ShuffleFormat format = new ShuffleFormat(
-                Orders.codec(ResultTypes.of(order, "sortedBy"), "sortedBy"),
+                order.descending() ? Orders.reversed(order.type()) : ranks,
                 flow.types().pairs(),
                 Optional.empty(),
                 Optional.empty(),
                 true,
                 partitions);
+        Function2<Object, Object, Object> rank = order.rank();
         return flow.mapKeys(
-                        "sortedBy",
+                        verb,
                         Flow.INTERNAL,
-                        order,
-                        (key, value, out) -> out.emit(order.apply(value), new Pair(key, value)))
-                .gather("sortedBy", format, Flow.INTERNAL)
-                .mapKeys("sortedBy", flow.types(), null, Pair::unpack);
+                        order.function(),
+                        (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
+                .gather(verb, format, Flow.INTERNAL)
+                .mapKeys(verb, flow.types(), null, Pair::unpack);
     }
 
-    static Flow top(Flow flow, int count, Function1<Object, Object> order) {
+    /** The first records of an order. Each task keeps its own first ones in memory, and sends only these. */
+    static Flow first(String verb, Flow flow, int count, RecordOrder order) {
         UnaryOperator<Object> keys = Copies.of(flow.keyType());
         UnaryOperator<Object> values = Copies.of(flow.valueType());
-        Aggregation top = Top.of(
-                count,
-                pair -> order.apply(((Pair) pair).value()),
-                ResultTypes.of(order, "top"),
-                flow.types().pairs(),
-                UnaryOperator.identity());
+        Top top = new Top(
+                verb, count, order.type(), order.descending(), flow.types().pairs());
+        Action select = new Action.Each(
+                () -> top.selector(order.rank(), (key, value) -> new Pair(keys.apply(key), values.apply(value))),
+                Code.CHANGES_KEYS);
         ShuffleFormat format = new ShuffleFormat(
-                Codecs.key(VOID), top.partials(), Optional.of(top.merge()), Optional.empty(), false, 1);
-        return flow.mapKeys(
-                        "top",
-                        Flow.INTERNAL,
-                        order,
-                        (key, value, out) ->
-                                out.emit(null, top.start().apply(new Pair(keys.apply(key), values.apply(value)))))
-                .gather("top", format, Flow.INTERNAL)
-                .mapKeys("top", Flow.INTERNAL, null, top.finish())
-                .mapKeys("top", flow.types(), null, Pair::unpack);
+                Codecs.key(VOID), top.partials(), Optional.of(top::merge), Optional.empty(), false, 1);
+        return flow.then(verb, select, Flow.INTERNAL, order.function())
+                .gather(verb, format, Flow.INTERNAL)
+                .mapKeys(verb, Flow.INTERNAL, null, top::finish)
+                .mapKeys(verb, flow.types(), null, Pair::unpack);
+    }
+
+    /**
+     * The first records as they are: those of the first task, then those of the second. That keeps the order of a
+     * sort, whose tasks have the ranges in turn.
+     *
+     * @param last the shuffle that the records come straight from; null if there is none
+     */
+    static Flow limit(Flow flow, LastShuffle last, int count) {
+        if (count > 0 && count <= MAX_SELECTED) {
+            if (last instanceof LastShuffle.ByOtherKey sort && sort.first() != null) {
+                return sort.first().apply(count);
+            }
+            if (last instanceof LastShuffle.ByKey sort
+                    && sort.grouping().totalOrder()
+                    && sort.grouping().combiner() == null) {
+                return first("limit", sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType()));
+            }
+        }
+        ShuffleFormat format = new ShuffleFormat(
+                Codecs.key(DataType.of(Integer.class)),
+                flow.types().pairs(),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                1);
+        return flow.then("limit", new Action.Each(() -> Limit.packing(count), Code.CHANGES_KEYS), Flow.INTERNAL)
+                .gather("limit", format, Flow.INTERNAL)
+                .then("limit", new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types());
     }
 }

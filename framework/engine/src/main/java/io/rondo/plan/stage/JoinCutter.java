@@ -32,7 +32,7 @@ final class JoinCutter {
 
     PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
         // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
-        boolean swap = join.type() != JoinType.LEFT && estimate(0) < estimate(1);
+        boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
         return swap ? choose(join.swapped(), right, left) : choose(join, left, right);
     }
 
@@ -50,7 +50,7 @@ final class JoinCutter {
                     && StageDraft.mayWait(left.stages(), right.stages())) {
                 return adaptive(join, left, right);
             }
-            if (canMergeInto(right, left, join.right())) {
+            if (!join.type().filters() && canMergeInto(right, left, join.right())) {
                 return merge(join.swapped(), right, left);
             }
         }

@@ -6,6 +6,7 @@ import io.rondo.api.Mapper;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.shuffle.BroadcastTable;
 import java.util.function.UnaryOperator;
 
@@ -17,7 +18,7 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
     private static final int BATCH = 64;
 
     private final Function2<Object, Object, Object> function;
-    private final boolean keepsLeft;
+    private final JoinType type;
     private final UnaryOperator<Object> copyLeft;
     private final BroadcastTable.Reader right;
     private final TaskHost host;
@@ -28,7 +29,7 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
 
     HashJoin(Action.Join join, DataType keyType, BroadcastTable table, TaskHost host) {
         this.function = join.function();
-        this.keepsLeft = join.type().keepsLeft();
+        this.type = join.type();
         this.copyLeft = Copies.of(join.leftType());
         this.right = table.reader(join.right().keys(), join.right().values());
         this.host = host;
@@ -67,7 +68,13 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
     }
 
     private void join(Object key, Object value, boolean found, Emitter<Object, Object> out) throws Exception {
-        if (!found && keepsLeft) {
+        if (type.filters()) {
+            if (found == (type == JoinType.SEMI)) {
+                out.emit(key, value);
+            }
+            return;
+        }
+        if (!found && type.keepsLeft()) {
             out.emit(key, function.apply(value, null));
         }
         while (right.hasNext()) {

@@ -34,6 +34,8 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
     private byte[] group;
     /** Whether the right side stands at a group that was not taken yet. */
     private boolean hasRight;
+    /** Whether the last left record has a partner. */
+    private boolean found;
 
     MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host) throws IOException {
         this.type = join.type();
@@ -59,8 +61,14 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
             leftValues.add(value);
             return;
         }
+        if (type.filters()) {
+            if (found == (type == JoinType.SEMI)) {
+                out.emit(key, value);
+            }
+            return;
+        }
         Iterator<Object> partners = rightValues.iterator();
-        if (!partners.hasNext() && type.keepsLeft()) {
+        if (!found && type.keepsLeft()) {
             out.emit(key, function.apply(value, null));
         }
         while (partners.hasNext()) {
@@ -76,8 +84,11 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
         while (hasRight && right.key().compareTo(wanted) < 0) {
             passRight(out);
         }
-        if (hasRight && right.key().equals(wanted)) {
-            bufferRight();
+        found = hasRight && right.key().equals(wanted);
+        if (found) {
+            if (!type.filters()) {
+                bufferRight();
+            }
             hasRight = right.nextGroup();
         }
     }

@@ -168,9 +168,10 @@ public final class RandomGraph {
         }
         Node node = nodes.get(dataset - inputs);
         return switch (node.step) {
-            case SORTED -> Comparator.comparing(Row::key);
-            case SORTED_BY -> Comparator.comparing(Row::value);
-            case TOP -> Comparator.comparing(Row::value).reversed();
+            case SORTED, LIMIT_OF_SORTED_KEYS -> Comparator.comparing(Row::key);
+            case SORTED_BY, BOTTOM, LIMIT_OF_MAPPED_SORT -> Comparator.comparing(Row::value);
+            case SORTED_BY_DESCENDING, TOP, LIMIT_OF_SORT ->
+                Comparator.comparing(Row::value).reversed();
             case MAP, FILTER -> order(node.rows);
             default -> none;
         };

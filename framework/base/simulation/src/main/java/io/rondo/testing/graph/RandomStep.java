@@ -28,11 +28,19 @@ enum RandomStep {
     DISTINCT,
     SORTED,
     SORTED_BY,
+    SORTED_BY_DESCENDING,
     TOP,
+    BOTTOM,
+    LIMIT_OF_SORT,
+    LIMIT_OF_SORTED_KEYS,
+    LIMIT_OF_MAPPED_SORT,
     JOIN,
     JOIN_SWAPPED,
     LEFT_JOIN,
     FULL_JOIN,
+    JOIN_BY_FUNCTIONS,
+    SEMI_JOIN,
+    ANTI_JOIN,
     COGROUP,
     LOOKUP,
     LOOKUP_IN_REDUCER,
@@ -46,6 +54,9 @@ enum RandomStep {
     REDUCER,
     PARTITIONER,
     REDUCERS;
+
+    private static final Comparator<Row> BY_RANK =
+            Comparator.comparing(Row::value).thenComparing(Row::key);
 
     private record Rank(long value, String key) {}
 
@@ -94,10 +105,23 @@ enum RandomStep {
                 rows.mapWithKey(Row::new).distinct().keyBy(Row::key).map(Row::value);
             case SORTED -> rows.sorted();
             case SORTED_BY -> rows.sortedBy(value -> value);
-            case TOP ->
-                rows.mapWithKey((key, value) -> new Rank(value, key))
-                        .top(9 * n, rank -> rank)
+            case TOP -> ranks(rows).top(9 * n, rank -> rank).map(Rank::value);
+            case SORTED_BY_DESCENDING -> rows.sortedByDescending(value -> value);
+            case BOTTOM -> ranks(rows).bottom(9 * n, rank -> rank).map(Rank::value);
+            case LIMIT_OF_SORT ->
+                ranks(rows).sortedByDescending(rank -> rank).limit(9 * n).map(Rank::value);
+            case LIMIT_OF_SORTED_KEYS ->
+                rows.byKey().count().sorted().limit(3 * n).map(count -> count + n);
+            case LIMIT_OF_MAPPED_SORT ->
+                ranks(rows)
+                        .sortedBy(rank -> rank)
+                        .map(rank -> rank)
+                        .limit(30 * n)
                         .map(Rank::value);
+            case JOIN_BY_FUNCTIONS ->
+                rows.join(others.distinct(), value -> "k" + (value + n), other -> "k" + other, Row::mix);
+            case SEMI_JOIN -> rows.semiJoin(others);
+            case ANTI_JOIN -> rows.antiJoin(others);
             case JOIN -> rows.join(few(others), Row::mix);
             case JOIN_SWAPPED -> few(others).join(rows, (other, value) -> Row.mix(value, other));
             case LEFT_JOIN -> rows.leftJoin(few(others), Row::mix);
@@ -167,14 +191,19 @@ enum RandomStep {
                         all.flatMap(row -> Stream.of(upToTwo(row.value())).map(one -> new Row(row.key(), one)));
                     case FILTER -> all.filter(row -> row.value() % n != 1);
                     case KEY_BY -> all.map(row -> new Row(keyOf(row.value(), n), row.value()));
-                    case MAPPER, SORTED, SORTED_BY, PARTITIONER, REDUCERS -> all;
+                    case MAPPER, SORTED, SORTED_BY, SORTED_BY_DESCENDING, PARTITIONER, REDUCERS -> all;
                     case UNION -> Stream.concat(all, others.stream());
                     case DISTINCT -> all.distinct();
-                    case TOP ->
-                        all.sorted(Comparator.comparing(Row::value)
-                                        .thenComparing(Row::key)
-                                        .reversed())
-                                .limit(9L * n);
+                    case TOP, LIMIT_OF_SORT -> all.sorted(BY_RANK.reversed()).limit(9L * n);
+                    case BOTTOM -> all.sorted(BY_RANK).limit(9L * n);
+                    case LIMIT_OF_SORTED_KEYS ->
+                        each(groups, values -> values.size() + n).limit(3L * n);
+                    case LIMIT_OF_MAPPED_SORT -> all.sorted(BY_RANK).limit(30L * n);
+                    case JOIN_BY_FUNCTIONS ->
+                        all.filter(row -> others.stream().anyMatch(other -> other.value() == row.value() + n))
+                                .map(row -> new Row("k" + (row.value() + n), Row.mix(row.value(), row.value() + n)));
+                    case SEMI_JOIN -> all.filter(row -> right.containsKey(row.key()));
+                    case ANTI_JOIN -> all.filter(row -> !right.containsKey(row.key()));
                     case JOIN, JOIN_SWAPPED, LEFT_JOIN, FULL_JOIN -> join(groups, right);
                     case COGROUP ->
                         keys(groups, right)
@@ -208,6 +237,10 @@ enum RandomStep {
                     case REDUCER -> each(groups, Row::sum).map(row -> new Row(keyOf(row.value(), n), 1));
                 };
         return result.toList();
+    }
+
+    private static Dataset<String, Rank> ranks(Dataset<String, Long> rows) {
+        return rows.mapWithKey((key, value) -> new Rank(value, key));
     }
 
     /** Two values of each key, so that joins of joins stay small. */
