@@ -137,7 +137,10 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     public <K2, V2> Dataset<K2, V2> map(Class<? extends Mapper<? super K, ? super V, K2, V2>> type) {
         DataType[] types = Generics.arguments(type, Mapper.class);
         Instances<?> mappers = Instances.of(type);
-        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mappers.make(), Code.USER);
+        Action each = new Action.Each(
+                () -> (Mapper<Object, Object, Object, Object>) mappers.make(),
+                Code.USER,
+                new Form.Opaque(Optional.of(type)));
         return new RecordedDataset<>(
                 use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3])));
     }
@@ -145,7 +148,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     @Override
     public <K2, V2> Dataset<K2, V2> map(
             Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType) {
-        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER);
+        Form form = new Form.Opaque(Optional.ofNullable(mapper).map(Object::getClass));
+        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER, form);
         StepTypes types = StepTypes.of(DataType.of(keyType), DataType.of(valueType));
         return new RecordedDataset<>(use("map", mapper)
                 .calling("map", CallSites.nameOf(mapper.getClass()))

@@ -3,16 +3,21 @@ package io.rondo.plan.graph;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.plan.aggregate.Aggregation;
+import java.util.Optional;
 
 /**
  * What the mapper of an {@link Action.Each} does. An engine that knows the form can do the same on columns, and can
  * ask the user's function which components it reads.
  */
 public sealed interface Form {
-    Form OPAQUE = new Opaque();
+    Form OPAQUE = new Opaque(Optional.empty());
 
-    /** Only the mapper knows. */
-    record Opaque() implements Form {}
+    /**
+     * Only the mapper knows.
+     *
+     * @param mapperClass the class of the user's mapper; empty if the mapper is the engine's
+     */
+    record Opaque(Optional<Class<?>> mapperClass) implements Form {}
 
     /** Replaces the value by the function's result. */
     record MapValue(Function1<Object, Object> function) implements Form {}

@@ -1,0 +1,90 @@
+package io.rondo.plan.usage;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.security.CodeSource;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.zip.ZipFile;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * The bytecode of a loaded class. It comes from the jar or directory that the class names as its source: a loader that
+ * is asked for a resource may answer with another version of it.
+ *
+ * <p>A class that was adapted to the present API differs from its file only in its references to that API, whose
+ * methods the file names in vain or which are abstract, so that nothing is concluded from them.
+ */
+final class ClassFile {
+    private static final ClassValue<Optional<ClassFile>> FILES = new ClassValue<>() {
+        @Override
+        protected Optional<ClassFile> computeValue(Class<?> type) {
+            try {
+                byte[] bytes = bytesOf(type);
+                return bytes == null ? Optional.empty() : Optional.of(new ClassFile(new ClassReader(bytes)));
+            } catch (IOException | URISyntaxException | RuntimeException unreadableOrTooNew) {
+                return Optional.empty();
+            }
+        }
+    };
+
+    private final ClassReader reader;
+
+    private ClassFile(ClassReader reader) {
+        this.reader = reader;
+    }
+
+    /** Empty for classes of the JDK, for those made at run time, and if the file cannot be read. */
+    static Optional<ClassFile> of(Class<?> type) {
+        return FILES.get(type);
+    }
+
+    private static byte[] bytesOf(Class<?> type) throws IOException, URISyntaxException {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        if (type.isHidden()
+                || source == null
+                || source.getLocation() == null
+                || !source.getLocation().getProtocol().equals("file")) {
+            return null;
+        }
+        File root = new File(source.getLocation().toURI());
+        String path = type.getName().replace('.', '/').concat(".class");
+        if (root.isDirectory()) {
+            return Files.readAllBytes(new File(root, path).toPath());
+        }
+        try (JarFile jar = new JarFile(root, false, ZipFile.OPEN_READ, JarFile.runtimeVersion())) {
+            JarEntry entry = jar.getJarEntry(path);
+            if (entry == null) {
+                return null;
+            }
+            try (InputStream in = jar.getInputStream(entry)) {
+                return in.readAllBytes();
+            }
+        }
+    }
+
+    /** Decodes one method, without its line numbers. Null if the class itself does not declare it. */
+    synchronized MethodNode method(String name, String descriptor) {
+        MethodNode[] found = new MethodNode[1];
+        ClassVisitor search = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public MethodVisitor visitMethod(int access, String other, String types, String generic, String[] thrown) {
+                if (!other.equals(name) || !types.equals(descriptor)) {
+                    return null;
+                }
+                found[0] = new MethodNode(Opcodes.ASM9, access, name, descriptor, null, null);
+                return found[0];
+            }
+        };
+        reader.accept(search, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return found[0];
+    }
+}
