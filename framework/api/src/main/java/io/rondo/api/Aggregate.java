@@ -1,14 +1,17 @@
 package io.rondo.api;
 
+import java.util.List;
+
 /**
- * An aggregate function, such as a sum or a mean of a group's values. {@link Aggregates} makes them. For one of your
- * own, map each value to a record and fold these.
+ * An aggregate function, such as a sum or a mean of a group's values. {@link Aggregates} makes them, and
+ * {@link Aggregates#fold} makes one of your own.
  *
  * @param of extracts from each value what is aggregated
+ * @param arguments the further arguments of the method that made it
  * @param <A> the result
  */
 @SuppressWarnings("UnusedTypeParameter") // it gives the result of a step its type
-public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of) {
+public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of, List<Object> arguments) {
     /** The methods of {@link Aggregates}. */
     public enum Kind {
         COUNT,
@@ -17,6 +20,20 @@ public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of) {
         SUM,
         MEAN,
         DEVIATION,
-        APPROXIMATE_DISTINCT
+        APPROXIMATE_DISTINCT,
+        COUNT_OF,
+        COUNT_DISTINCT,
+        DECIMAL_MEAN,
+        PERCENTILE,
+        FOLD
+    }
+
+    public Aggregate {
+        arguments = List.copyOf(arguments);
+    }
+
+    /** An aggregate without further arguments. */
+    public Aggregate(Kind kind, Function1<? super V, ?> of) {
+        this(kind, of, List.of());
     }
 }

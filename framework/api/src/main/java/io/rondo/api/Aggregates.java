@@ -1,10 +1,12 @@
 package io.rondo.api;
 
 import io.rondo.api.Aggregate.Kind;
+import java.math.BigDecimal;
+import java.util.List;
 
 /**
- * Aggregates for {@link Grouped#aggregate}, to be imported statically. As in SQL, they skip a function's results that
- * are null. If all are null, a count is 0 and any other aggregate is null.
+ * Aggregates for {@link Grouped#aggregate} and {@link Dataset#aggregate}, to be imported statically. As in SQL, they
+ * skip a function's results that are null. If all are null, a count is 0 and any other aggregate is null.
  */
 public final class Aggregates {
     private Aggregates() {}
@@ -12,6 +14,11 @@ public final class Aggregates {
     /** The number of values. */
     public static <V> Aggregate<V, Long> count() {
         return new Aggregate<>(Kind.COUNT, value -> 1L);
+    }
+
+    /** The number of results that are not null. */
+    public static <V> Aggregate<V, Long> count(Function1<? super V, ?> of) {
+        return new Aggregate<>(Kind.COUNT_OF, of);
     }
 
     /** The smallest, in the order of keys. */
@@ -25,25 +32,83 @@ public final class Aggregates {
     }
 
     /**
-     * The sum of ints, longs, floats, doubles, BigIntegers or BigDecimals, in their own type. An overflow of whole
-     * numbers fails the task. The last digits of a floating-point sum depend on how the input is split.
+     * The sum of ints, longs, floats, doubles, BigIntegers or BigDecimals, in their own type. The task fails if the
+     * total of ints or longs does not fit that type. The last digits of a floating-point sum depend on how the input is split.
      */
     public static <V, N extends Number> Aggregate<V, N> sum(Function1<? super V, N> of) {
         return new Aggregate<>(Kind.SUM, of);
     }
 
-    /** The arithmetic mean. */
+    /** The arithmetic mean. For whole numbers and decimals it is the double nearest to the exact mean. */
     public static <V> Aggregate<V, Double> mean(Function1<? super V, ? extends Number> of) {
         return new Aggregate<>(Kind.MEAN, of);
     }
 
-    /** The standard deviation of a sample; NaN for a single number. */
+    /**
+     * The arithmetic mean as a decimal, rounded once, half up.
+     *
+     * @param scale the number of digits after the point
+     */
+    public static <V> Aggregate<V, BigDecimal> decimalMean(Function1<? super V, ? extends Number> of, int scale) {
+        return new Aggregate<>(Kind.DECIMAL_MEAN, of, List.of(scale));
+    }
+
+    /**
+     * The standard deviation of a sample; null for a single number. A function of several aggregates that cannot take
+     * this null, since it needs a {@code double}, is called again with NaN.
+     */
     public static <V> Aggregate<V, Double> deviation(Function1<? super V, ? extends Number> of) {
         return new Aggregate<>(Kind.DEVIATION, of);
+    }
+
+    /**
+     * The exact percentile, as SQL's {@code percentile_cont}: between two numbers it is interpolated. A task holds all
+     * numbers of one group as doubles, and needs up to 32 bytes for each.
+     *
+     * @param fraction from 0, the smallest number, to 1, the largest
+     */
+    public static <V> Aggregate<V, Double> percentile(Function1<? super V, ? extends Number> of, double fraction) {
+        return new Aggregate<>(Kind.PERCENTILE, of, List.of(fraction));
+    }
+
+    /** The {@link #percentile} of one half. */
+    public static <V> Aggregate<V, Double> median(Function1<? super V, ? extends Number> of) {
+        return percentile(of, 0.5);
+    }
+
+    /**
+     * The exact number of different results, which must have a type that keys may have. A task holds the different
+     * results of one group in memory.
+     */
+    public static <V, C> Aggregate<V, Long> countDistinct(Function1<? super V, C> of) {
+        return new Aggregate<>(Kind.COUNT_DISTINCT, of);
     }
 
     /** The number of different results: exact up to 256, then by HyperLogLog with a standard error of 1.6%. */
     public static <V, C> Aggregate<V, Long> approximateDistinct(Function1<? super V, C> of) {
         return new Aggregate<>(Kind.APPROXIMATE_DISTINCT, of);
+    }
+
+    /**
+     * An aggregate of your own: each value becomes a state, and the states are folded into one. Records of primitives
+     * are the quickest states.
+     *
+     * @param merge may change and return one of its arguments; must not return null
+     */
+    public static <V, S> Aggregate<V, S> fold(Function1<? super V, S> of, Combiner<S> merge) {
+        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge)));
+    }
+
+    /** The same with a function that makes the result of the last state. It is not called if there is no state. */
+    public static <V, S, A> Aggregate<V, A> fold(
+            Function1<? super V, S> of, Combiner<S> merge, Function1<? super S, A> finish) {
+        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge), required(finish)));
+    }
+
+    private static Object required(Object function) {
+        if (function == null) {
+            throw new IllegalPlan("fold is given null in place of a function.");
+        }
+        return function;
     }
 }

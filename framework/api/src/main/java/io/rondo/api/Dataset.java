@@ -1,6 +1,7 @@
 package io.rondo.api;
 
 import io.rondo.api.io.Destination;
+import java.util.List;
 
 /**
  * Records, each a key and a value, as a plan describes them; no data is read yet.
@@ -93,6 +94,12 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * @param count 0 or more
      */
     Dataset<K, V> limit(int count);
+
+    /** An aggregate of all values, whatever their keys; see {@link Aggregates}. One record, even if there are none. */
+    <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate);
+
+    /** The same with any number of aggregates; see {@link Grouped#aggregate(List, Function2)}. */
+    <R> Dataset<Void, R> aggregate(List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result);
 
     // Two datasets, by equal keys
 

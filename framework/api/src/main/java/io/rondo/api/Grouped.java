@@ -1,6 +1,7 @@
 package io.rondo.api;
 
 import io.rondo.api.io.Destination;
+import java.util.List;
 
 /**
  * Records with equal keys, brought together. A program first chooses how the groups are formed, then what becomes of
@@ -66,6 +67,19 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
             Aggregate<V, C> c,
             Aggregate<V, D> d,
             Function4<A, B, C, D, R> result);
+
+    /**
+     * A result of each group's key and any number of its aggregates, which are found in one pass.
+     *
+     * <pre>{@code
+     * var total = sum(Sale::amount);
+     * var buyers = countDistinct(Sale::customer);
+     * sales.groupBy(Sale::shop)
+     *         .aggregate(List.of(total, buyers), (shop, of) -> new Report(shop, of.get(total), of.get(buyers)));
+     * }</pre>
+     */
+    <R> Dataset<K, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result);
 
     /** The values of each group with the largest results of the function; see {@link Dataset#top}. */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);

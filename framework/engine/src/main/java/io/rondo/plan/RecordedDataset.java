@@ -1,5 +1,7 @@
 package io.rondo.plan;
 
+import io.rondo.api.Aggregate;
+import io.rondo.api.Aggregated;
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
@@ -244,6 +246,18 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
             }
             return records;
         });
+    }
+
+    @Override
+    public <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate) {
+        return new RecordedDataset<>(AggregateSteps.of(aggregate).ofAll(use()));
+    }
+
+    @Override
+    public <R> Dataset<Void, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result) {
+        return new RecordedDataset<>(AggregateSteps.byName(aggregates, result, (none, all) -> result.apply(all))
+                .ofAll(use()));
     }
 
     private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {

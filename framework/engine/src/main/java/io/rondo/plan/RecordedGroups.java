@@ -1,6 +1,7 @@
 package io.rondo.plan;
 
 import io.rondo.api.Aggregate;
+import io.rondo.api.Aggregated;
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
@@ -13,7 +14,6 @@ import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.api.io.Destination;
 import io.rondo.plan.aggregate.Aggregation;
-import io.rondo.plan.aggregate.Statistics;
 import io.rondo.plan.aggregate.Top;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
@@ -22,6 +22,7 @@ import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.graph.Action.Code;
 import io.rondo.plan.graph.StepTypes;
 import java.io.Serializable;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -124,21 +125,20 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
 
     @Override
     public <A> Dataset<K, A> aggregate(Aggregate<V, A> aggregate) {
-        return aggregated(List.of(aggregate), () -> Statistics.typeOf(aggregate), all -> all[0]);
+        return aggregated(AggregateSteps.of(aggregate));
     }
 
     @Override
     public <A, B, R> Dataset<K, R> aggregate(Aggregate<V, A> a, Aggregate<V, B> b, Function2<A, B, R> result) {
-        return aggregated(List.of(a, b), resultOf(result, "aggregate"), all -> result.apply((A) all[0], (B) all[1]));
+        return aggregated(AggregateSteps.byPosition(
+                Arrays.asList(a, b), result, (key, all) -> result.apply((A) all[0], (B) all[1])));
     }
 
     @Override
     public <A, B, C, R> Dataset<K, R> aggregate(
             Aggregate<V, A> a, Aggregate<V, B> b, Aggregate<V, C> c, Function3<A, B, C, R> result) {
-        return aggregated(
-                List.of(a, b, c),
-                resultOf(result, "aggregate"),
-                all -> result.apply((A) all[0], (B) all[1], (C) all[2]));
+        return aggregated(AggregateSteps.byPosition(
+                Arrays.asList(a, b, c), result, (key, all) -> result.apply((A) all[0], (B) all[1], (C) all[2])));
     }
 
     @Override
@@ -148,22 +148,25 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
             Aggregate<V, C> c,
             Aggregate<V, D> d,
             Function4<A, B, C, D, R> result) {
-        return aggregated(
-                List.of(a, b, c, d),
-                resultOf(result, "aggregate"),
-                all -> result.apply((A) all[0], (B) all[1], (C) all[2], (D) all[3]));
+        return aggregated(AggregateSteps.byPosition(
+                Arrays.asList(a, b, c, d),
+                result,
+                (key, all) -> result.apply((A) all[0], (B) all[1], (C) all[2], (D) all[3])));
+    }
+
+    @Override
+    public <R> Dataset<K, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result) {
+        return aggregated(AggregateSteps.byName(aggregates, result, (key, all) -> result.apply((K) key, all)));
+    }
+
+    private <R> Dataset<K, R> aggregated(AggregateSteps aggregates) {
+        return new RecordedDataset<>(aggregates.ofEach(use()));
     }
 
     private static Supplier<DataType> resultOf(Serializable function, String step) {
         Refusals.requireArgument(function, step);
         return () -> ResultTypes.of(function, step);
-    }
-
-    private <R> Dataset<K, R> aggregated(
-            List<Aggregate<V, ?>> aggregates, Supplier<DataType> type, Function1<Object[], Object> result) {
-        Aggregation aggregation = new Statistics(aggregates).aggregation(result);
-        return new RecordedDataset<>(
-                use().aggregate("aggregate", aggregation, input.types().withValues(type), List.of(aggregates, result)));
     }
 
     @Override

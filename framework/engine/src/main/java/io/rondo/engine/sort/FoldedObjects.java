@@ -14,7 +14,7 @@ import java.util.Objects;
  *
  * <p>A value may grow with each fold (a set, a text), so its size is measured by encoding it: when it is new, and each
  * time the number of its folds has doubled. So measuring costs no more than folding, and the size of a steadily growing
- * value is underestimated by half at most.
+ * value is underestimated by half at most. An {@link Accumulator} counts at least for the memory that it reports.
  *
  * <p>User code may change a value after emitting it, so mutable values are copied by their codec. Codecs and folds run
  * before any field changes, so an exception leaves this object as it was.
@@ -51,7 +51,7 @@ final class FoldedObjects<V> {
 
     void insert(int entry, V value) {
         V inserted = immutableCopy(value);
-        int size = varies ? encodedSize(inserted) : codec.fixedLength();
+        int size = varies ? Math.max(encodedSize(inserted), reportedSize(inserted)) : codec.fixedLength();
         objects[entry] = inserted;
         held += OVERHEAD + size;
         if (varies) {
@@ -69,11 +69,9 @@ final class FoldedObjects<V> {
         }
         if (varies) {
             int count = folds[entry] + 1;
-            if ((count & count - 1) == 0) {
-                int size = encodedSize(folded);
-                held += size - sizes[entry];
-                sizes[entry] = size;
-            }
+            int size = Math.max((count & count - 1) == 0 ? encodedSize(folded) : sizes[entry], reportedSize(folded));
+            held += size - sizes[entry];
+            sizes[entry] = size;
             folds[entry] = count;
         }
         objects[entry] = folded;
@@ -93,6 +91,10 @@ final class FoldedObjects<V> {
         // a fresh array, since the copy may be a view of it
         byte[] bytes = Arrays.copyOf(scratch.bytes, scratch.position);
         return codec.read(new ByteInput().reset(bytes, 0, bytes.length));
+    }
+
+    private static int reportedSize(Object value) {
+        return value instanceof Accumulator accumulator ? (int) Math.min(accumulator.memory(), Integer.MAX_VALUE) : 0;
     }
 
     private int encodedSize(V value) {

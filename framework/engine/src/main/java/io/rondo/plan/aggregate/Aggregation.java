@@ -9,6 +9,7 @@ import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,31 +20,38 @@ import java.util.Optional;
  * @param partials encodes partial results
  * @param finish emits the results of a group's partial result under the group's key
  * @param columnar empty if its states cannot be held in columns
+ * @param readers the only functions of the user that are given the values; empty if whole values are kept
  */
 public record Aggregation(
         Function1<Object, Object> start,
         Combiner<Object> merge,
         Codec<Object> partials,
         Mapper<Object, Object, Object, Object> finish,
-        Optional<Columnar> columnar) {
+        Optional<Columnar> columnar,
+        Optional<List<Function1<Object, Object>>> readers) {
 
     public Aggregation(
             Function1<Object, Object> start,
             Combiner<Object> merge,
             Codec<Object> partials,
             Mapper<Object, Object, Object, Object> finish) {
-        this(start, merge, partials, finish, Optional.empty());
+        this(start, merge, partials, finish, Optional.empty(), Optional.empty());
     }
+
     /** Finishes an aggregation whose partial result is its result. */
     public static final Mapper<Object, Object, Object, Object> AS_IT_IS = (key, partial, out) -> out.emit(key, partial);
 
     /** Counts values. */
     public static Aggregation count() {
+        Statistic count = Statistic.count(Statistic.SAME);
+        Function1<Object, Object> one = value -> 1L;
         return new Aggregation(
-                value -> 1L,
-                (left, right) -> (Long) left + (Long) right,
-                Codecs.value(DataType.of(Long.class)),
-                AS_IT_IS);
+                one,
+                count.merge(),
+                count.states(),
+                AS_IT_IS,
+                Optional.of(new Columnar(List.of(count.part(one)), states -> states[0], Optional.empty())),
+                Optional.of(List.of()));
     }
 
     /** Folds values with the user's function. */

@@ -2,6 +2,7 @@ package io.rondo.plan.aggregate;
 
 import io.rondo.api.Combiner;
 import io.rondo.api.Function1;
+import io.rondo.api.Function2;
 import io.rondo.plan.codec.DataType;
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +11,11 @@ import java.util.Optional;
  * An {@link Aggregation} with one result for each group, taken apart so that its states can be held in columns.
  *
  * @param partial makes the aggregation's partial result of the parts' states, and does not keep the array
- * @param result makes a group's result of those of the parts; empty if it is that of the only part
+ * @param result makes a group's result of its key and the parts' results, and does not keep the array; empty if it is
+ *     the result of the only part
  */
 public record Columnar(
-        List<Part> parts, Function1<Object[], Object> partial, Optional<Function1<Object[], Object>> result) {
+        List<Part> parts, Function1<Object[], Object> partial, Optional<Function2<Object, Object[], Object>> result) {
 
     /**
      * One aggregate. Its functions run in a loop of their own for each combination of their classes, so they are

@@ -12,13 +12,15 @@ import java.util.Arrays;
  * memory. Beyond that it uses a HyperLogLog sketch (Flajolet et al., 2007). The result does not depend on the order of
  * the merges.
  */
-final class DistinctCount {
+final class DistinctCount implements Accumulator {
     private static final int MAX_HASHES = 256;
     /**
      * The sketch has 2^12 registers in 3 KiB, more than the hashes ever take. So the length of an encoding tells which
      * of the two it holds.
      */
     private static final int PRECISION = 12;
+
+    private static final int SKETCH_BYTES = 3 << 10;
 
     /** Sorted; empty if there is a sketch. */
     private long[] hashes = {};
@@ -62,6 +64,11 @@ final class DistinctCount {
             hashes = new long[0];
         }
         return sketch;
+    }
+
+    @Override
+    public long memory() {
+        return OVERHEAD + (sketch == null ? Long.BYTES * hashes.length : OVERHEAD + SKETCH_BYTES);
     }
 
     long estimate() {

@@ -1,144 +1,171 @@
 package io.rondo.plan.aggregate;
 
 import io.rondo.api.Aggregate;
-import io.rondo.api.IllegalPlan;
+import io.rondo.api.Combiner;
+import io.rondo.api.Function1;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
-import io.rondo.plan.codec.NullFirstCodec;
 import io.rondo.plan.codec.Orders;
 import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.codec.ValueCodec;
-import java.math.BigDecimal;
-import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.function.BinaryOperator;
-import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
  * How one {@link Aggregate} is computed. None of its functions is given null.
  *
+ * <p>Where states are immutable, {@code start} and {@code merge} are inlined into the loop of a {@link Columnar.Part}.
+ * So each primitive type has lambdas of its own, and each allocates its result in one place, where the JIT compiler can
+ * remove it.
+ *
  * @param start makes the state of a single value, which the aggregate's function has extracted
- * @param states encodes states, and null
+ * @param immutableState the type of the states; empty if they are mutable
  * @param ofNothing the result if all values were null
  * @param type of the result
  */
 record Statistic(
-        UnaryOperator<Object> start,
-        BinaryOperator<Object> merge,
+        Function1<Object, Object> start,
+        Combiner<Object> merge,
         Codec<Object> states,
-        UnaryOperator<Object> finish,
+        Optional<DataType> immutableState,
+        Function1<Object, Object> finish,
         Object ofNothing,
         DataType type) {
+    static final Function1<Object, Object> SAME = value -> value;
+
     private static final DataType LONG = DataType.of(Long.class);
-    private static final DataType DOUBLE = DataType.of(Double.class);
-    private static final UnaryOperator<Object> SAME = UnaryOperator.identity();
-
-    /**
-     * Merged as in Chan, Golub and LeVeque (1979), which stays accurate for numbers far from zero.
-     *
-     * @param squares the sum of squared differences from the mean
-     */
-    private record Moments(long count, double sum, double squares) {
-        double mean() {
-            return sum / count;
-        }
-
-        double deviation() {
-            return Math.sqrt(squares / (count - 1));
-        }
-
-        Moments plus(Moments other) {
-            double distance = other.mean() - mean();
-            long all = count + other.count;
-            return new Moments(
-                    all, sum + other.sum, squares + other.squares + distance * distance * count * other.count / all);
-        }
-    }
 
     static Statistic of(Aggregate<?, ?> aggregate) {
+        Function1<?, ?> of = aggregate.of();
+        List<Object> arguments = aggregate.arguments();
         return switch (aggregate.kind()) {
-            case COUNT -> sum(LONG);
-            case SUM -> sum(ResultTypes.of(aggregate.of(), "sum"));
-            case MIN -> extreme(aggregate, "min", BinaryOperator::minBy);
-            case MAX -> extreme(aggregate, "max", BinaryOperator::maxBy);
-            case MEAN -> moments(state -> ((Moments) state).mean());
-            case DEVIATION -> moments(state -> ((Moments) state).deviation());
-            case APPROXIMATE_DISTINCT -> distinct(Codecs.key(ResultTypes.of(aggregate.of(), "approximateDistinct")));
+            case COUNT -> count(SAME);
+            case COUNT_OF -> count(any -> 1L);
+            case MIN -> min(ResultTypes.of(of, "min"));
+            case MAX -> max(ResultTypes.of(of, "max"));
+            case SUM -> Sums.of(ResultTypes.of(of, "sum").type());
+            case MEAN -> Means.asDouble(ResultTypes.declared(of));
+            case DECIMAL_MEAN -> Means.asDecimal(ResultTypes.declared(of), (Integer) arguments.get(0));
+            case DEVIATION -> Means.deviation();
+            case PERCENTILE -> Numbers.percentile((Double) arguments.get(0));
+            case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")));
+            case APPROXIMATE_DISTINCT -> approximateDistinct(Codecs.key(ResultTypes.of(of, "approximateDistinct")));
+            case FOLD -> fold(ResultTypes.of(of, "fold"), arguments);
         };
     }
 
-    private static Statistic extreme(
-            Aggregate<?, ?> aggregate, String name, Function<Comparator<Object>, BinaryOperator<Object>> choose) {
-        DataType type = ResultTypes.of(aggregate.of(), name);
+    /** One whose states are of an immutable class. */
+    static Statistic immutable(
+            Class<?> state,
+            Function1<Object, Object> start,
+            Combiner<Object> merge,
+            Function1<Object, Object> finish,
+            Class<?> result) {
+        DataType type = DataType.of(state);
+        return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, null, DataType.of(result));
+    }
+
+    /** @param state null if all values were null */
+    Object result(Object state) throws Exception {
+        return state == null ? ofNothing : finish.apply(state);
+    }
+
+    /** Only for immutable states. */
+    Columnar.Part part(Function1<Object, Object> of) {
+        return new Columnar.Part(of, start, merge, immutableState.orElseThrow(), this::result, type);
+    }
+
+    /** @param start says for how many a value counts */
+    static Statistic count(Function1<Object, Object> start) {
         return new Statistic(
-                Copies.of(type), choose.apply(Orders.comparator(type, name)), Codecs.value(type), SAME, null, type);
+                start,
+                (left, right) -> (Long) left + (Long) right,
+                Codecs.value(LONG),
+                Optional.of(LONG),
+                SAME,
+                0L,
+                LONG);
     }
 
-    /** Ints and floats are added as longs and doubles, so that only the whole sum must fit their type. */
-    private static Statistic sum(DataType type) {
-        if (type.type() == Integer.class) {
-            return new Statistic(
-                    one -> ((Integer) one).longValue(),
-                    addition(Long.class),
-                    Codecs.value(LONG),
-                    Statistic::toInt,
-                    null,
-                    type);
+    private static Statistic min(DataType type) {
+        Comparator<Object> order = Orders.comparator(type, "min");
+        Combiner<Object> smaller;
+        if (type.type() == Long.class) {
+            smaller = (left, right) -> Math.min((Long) left, (Long) right);
+        } else if (type.type() == Integer.class) {
+            smaller = (left, right) -> Math.min((Integer) left, (Integer) right);
+        } else if (type.type() == Double.class) {
+            smaller = (left, right) -> smaller((Double) left, (Double) right);
+        } else if (type.type() == Float.class) {
+            smaller = (left, right) -> (float) smaller((Float) left, (Float) right);
+        } else if (type.type() == LocalDate.class) {
+            smaller = (left, right) -> ((LocalDate) right).isBefore((LocalDate) left) ? right : left;
+        } else {
+            smaller = (left, right) -> order.compare(right, left) < 0 ? right : left;
         }
-        if (type.type() == Float.class) {
-            return new Statistic(
-                    one -> ((Float) one).doubleValue(),
-                    addition(Double.class),
-                    Codecs.value(DOUBLE),
-                    sum -> ((Double) sum).floatValue(),
-                    null,
-                    type);
+        return ofValues(type, smaller, SAME, type);
+    }
+
+    /** In the order of keys NaN is the largest number, which Math.max respects and Math.min does not. */
+    private static double smaller(double left, double right) {
+        return Double.compare(right, left) < 0 ? right : left;
+    }
+
+    private static Statistic max(DataType type) {
+        Comparator<Object> order = Orders.comparator(type, "max");
+        Combiner<Object> larger;
+        if (type.type() == Long.class) {
+            larger = (left, right) -> Math.max((Long) left, (Long) right);
+        } else if (type.type() == Integer.class) {
+            larger = (left, right) -> Math.max((Integer) left, (Integer) right);
+        } else if (type.type() == Double.class) {
+            larger = (left, right) -> Math.max((Double) left, (Double) right);
+        } else if (type.type() == Float.class) {
+            larger = (left, right) -> Math.max((Float) left, (Float) right);
+        } else if (type.type() == LocalDate.class) {
+            larger = (left, right) -> ((LocalDate) right).isAfter((LocalDate) left) ? right : left;
+        } else {
+            larger = (left, right) -> order.compare(right, left) > 0 ? right : left;
         }
-        return new Statistic(SAME, addition(type.type()), Codecs.value(type), SAME, null, type);
+        return ofValues(type, larger, SAME, type);
     }
 
-    private static Object toInt(Object state) {
-        long sum = (Long) state;
-        if (sum != (int) sum) {
-            throw new ArithmeticException(
-                    "The sum " + sum + " does not fit an int. Let the function of sum return a long.");
+    /** @param functions the user's merge, and perhaps a finish */
+    @SuppressWarnings("unchecked")
+    private static Statistic fold(DataType state, List<Object> functions) {
+        Combiner<Object> merge = (Combiner<Object>) functions.get(0);
+        if (functions.size() == 1) {
+            return ofValues(state, merge, SAME, state);
         }
-        return (int) sum;
+        Function1<Object, Object> finish = (Function1<Object, Object>) functions.get(1);
+        return ofValues(state, merge, finish, ResultTypes.of(finish, "fold"));
     }
 
-    private static BinaryOperator<Object> addition(Class<?> type) {
-        if (type == Long.class) {
-            return (left, right) -> Math.addExact((Long) left, (Long) right);
-        } else if (type == Double.class) {
-            return (left, right) -> (Double) left + (Double) right;
-        } else if (type == BigInteger.class) {
-            return (left, right) -> ((BigInteger) left).add((BigInteger) right);
-        } else if (type == BigDecimal.class) {
-            return (left, right) -> ((BigDecimal) left).add((BigDecimal) right);
+    /** One whose states are the user's values. Mutable ones are copied, since user code may go on changing them. */
+    private static Statistic ofValues(
+            DataType state, Combiner<Object> merge, Function1<Object, Object> finish, DataType type) {
+        if (!Copies.needed(state)) {
+            return new Statistic(SAME, merge, Codecs.value(state), Optional.of(state), finish, null, type);
         }
-        throw new IllegalPlan(
-                "sum cannot add values of " + type.getName() + ". Let its function return a long or a double.");
+        UnaryOperator<Object> copy = Copies.of(state);
+        Combiner<Object> owning = (left, right) -> {
+            Object merged = merge.combine(left, right);
+            return merged == left || merged == right ? merged : copy.apply(merged);
+        };
+        return new Statistic(copy::apply, owning, Codecs.value(state), Optional.empty(), finish, null, type);
     }
 
-    private static Statistic moments(UnaryOperator<Object> finish) {
-        return new Statistic(
-                one -> new Moments(1, ((Number) one).doubleValue(), 0),
-                (left, right) -> ((Moments) left).plus((Moments) right),
-                Codecs.value(DataType.of(Moments.class)),
-                finish,
-                null,
-                DOUBLE);
-    }
-
-    private static Statistic distinct(Codec<Object> values) {
+    private static Statistic approximateDistinct(Codec<Object> values) {
         return new Statistic(
                 one -> DistinctCount.of(values.encode(one)),
                 (left, right) -> ((DistinctCount) left).merge((DistinctCount) right),
-                new NullFirstCodec<>(new ValueCodec<>(
-                        "distinct", (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read)),
+                new ValueCodec<>("hashes", (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
+                Optional.empty(),
                 state -> ((DistinctCount) state).estimate(),
                 0L,
                 LONG);

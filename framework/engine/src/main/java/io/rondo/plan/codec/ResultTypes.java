@@ -36,6 +36,22 @@ public final class ResultTypes {
         return DataType.of(type, Map.of());
     }
 
+    /**
+     * A class that all results belong to, for a parameter such as {@code Function1<V, ? extends Number>}. Java keeps
+     * only the bound for a lambda there, but a named method declares its own class.
+     */
+    public static Class<?> declared(Serializable function) {
+        Type type = lambda(function)
+                .<Type>map(lambda -> MethodType.fromMethodDescriptorString(
+                                lambda.getImplMethodSignature(),
+                                function.getClass().getClassLoader())
+                        .returnType())
+                .orElseGet(() -> ofClass(function.getClass()));
+        return type instanceof Class<?> plain && plain != void.class
+                ? DataType.of(plain).type()
+                : Object.class;
+    }
+
     private static Optional<SerializedLambda> lambda(Serializable function) {
         try {
             Method replace = function.getClass().getDeclaredMethod("writeReplace");
