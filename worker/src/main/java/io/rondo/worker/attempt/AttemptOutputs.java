@@ -16,6 +16,7 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.io.OutputHost;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.stage.StageGraph;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +83,11 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
             FaultPoint.ATTEMPT_WRITING.reached();
         }
         return emitter;
+    }
+
+    /** Takes batches for a main output that is open. */
+    Optional<BatchWriter> batches(int index) {
+        return writers.batches(index);
     }
 
     <K, V> Emitter<K, V> named(String name) {

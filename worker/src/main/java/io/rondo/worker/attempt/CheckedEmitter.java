@@ -4,8 +4,13 @@ import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.io.ConnectorFailure;
 import java.io.UncheckedIOException;
+import java.util.function.Supplier;
 
 /**
  * The emitter that user code gets. Only the attempt's thread may emit, one record at a time: writers and buffers are
@@ -54,10 +59,39 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 out.emit(key, value);
             }
         } catch (Throwable e) { // some languages throw checked exceptions here
-            fail(isEngineFailure(e) ? e : notSerialisable(key, value, e));
+            fail(isEngineFailure(e) ? e : notSerialisable(kind(key), kind(value), e));
         }
         writing = false;
         records++;
+    }
+
+    /** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
+    BatchWriter batches(BatchWriter writer, StepTypes types) {
+        return new BatchWriter() {
+            @Override
+            public void write(Column[] components, int[] rows, int count) {
+                if (writing || Thread.currentThread() != thread) {
+                    refuse();
+                }
+                attempt.checkCancelled();
+                writing = true;
+                AttemptTimer.Work before = attempt.timer().switchTo(work);
+                try {
+                    writer.write(components, rows, count);
+                } catch (Throwable e) {
+                    fail(isEngineFailure(e) ? e : notSerialisable(declared(types.keys()), declared(types.values()), e));
+                } finally {
+                    attempt.timer().switchTo(before);
+                }
+                writing = false;
+                records += count;
+            }
+
+            @Override
+            public int refusedRow() {
+                return writer.refusedRow();
+            }
+        };
     }
 
     /** Whether to report the exception as it is, and not as a fault of the record. */
@@ -87,17 +121,22 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
         check();
     }
 
-    private static RondoException notSerialisable(Object key, Object value, Throwable e) {
+    private static RondoException notSerialisable(String key, String value, Throwable e) {
         return new RondoException(
                 ErrorKind.USER,
                 "not-serialisable",
-                "A record that was emitted cannot be written: its key is " + kind(key) + ", its value " + kind(value)
-                        + ". " + FailureReports.describe(e),
+                "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". "
+                        + FailureReports.describe(e),
                 e);
     }
 
     private static String kind(Object object) {
         return object == null ? "null" : "a " + object.getClass().getName();
+    }
+
+    private static String declared(Supplier<DataType> type) {
+        Class<?> known = StepTypes.known(type).<Class<?>>map(DataType::type).orElse(Object.class);
+        return known == Void.class ? "null" : "a " + known.getName();
     }
 
     /** Throws the first failure, if there is one. */

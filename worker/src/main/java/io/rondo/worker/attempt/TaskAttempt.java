@@ -14,6 +14,7 @@ import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -28,8 +29,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs a task of any stage: gives its input to its pipeline, and finishes its map output and its files. For one thread.
@@ -50,6 +53,7 @@ final class TaskAttempt implements TaskHost {
     private final AttemptContext context;
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
+    private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private TaskInput input;
     private MapOutputFile mapOutput;
 
@@ -253,7 +257,16 @@ final class TaskAttempt implements TaskHost {
     @Override
     public Emitter<Object, Object> write(int output) throws IOException {
         written.add(new CheckedEmitter<>(attempt, outputs.main(output), Work.WRITING));
+        emitterOfOutput.put(output, written.get(written.size() - 1));
         return written.get(written.size() - 1);
+    }
+
+    @Override
+    public Optional<BatchWriter> batches(int output) {
+        return outputs.batches(output).map(writer -> {
+            CheckedEmitter<Object, Object> emitter = emitterOfOutput.get(output);
+            return emitter.batches(writer, graph.plan().outputs().get(output).types());
+        });
     }
 
     @Override

@@ -11,14 +11,19 @@ import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.StepTypes;
 import io.rondo.program.Helper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -142,6 +147,27 @@ class FailureReportsTest {
         assertEquals("not-serialisable", failed.code());
         assertTrue(failed.message().contains("java.lang.String"), failed.message());
         assertTrue(failed.message().contains("ImmutableCollections"), failed.message());
+    }
+
+    @Test
+    void batchesShareTheCountAndTheFirstFailureOfSingleRecords() {
+        CheckedEmitter<Object, Object> emitter =
+                new CheckedEmitter<>(attempt, (key, value) -> {}, AttemptTimer.Work.WRITING);
+        BatchWriter batches = emitter.batches(
+                (components, rows, count) -> Objects.checkIndex(count, 3),
+                StepTypes.of(DataType.of(Long.class), DataType.of(String.class)));
+        Exception thrown = assertThrows(
+                Exception.class,
+                () -> UserCode.call(emitter::check, () -> {
+                    emitter.emit(1L, "one");
+                    batches.write(new Column[0], new int[3], 2);
+                    batches.write(new Column[0], new int[3], 3);
+                }));
+        assertThrows(RuntimeException.class, () -> emitter.emit(2L, "two"));
+        assertEquals(3, emitter.records());
+        Report.Failed failed = report(thrown);
+        assertEquals("not-serialisable", failed.code());
+        assertTrue(failed.message().contains("is a java.lang.Long, its value a java.lang.String"), failed.message());
     }
 
     /** Exceptions that an accessor, a codec or a format may throw, also in languages without checked exceptions. */

@@ -15,4 +15,9 @@ public interface BatchWriter {
      * @param rows begins with the {@code count} rows to write, in their order
      */
     void write(Column[] components, int[] rows, int count) throws IOException;
+
+    /** After a failure: the first row of the batch that cannot be written, or -1 if no row was the cause. */
+    default int refusedRow() {
+        return -1;
+    }
 }

@@ -8,6 +8,8 @@ import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.CompressedOutput;
 import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.stage.Stage;
@@ -19,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -37,7 +40,7 @@ public final class TaskOutputs implements Closeable {
     private final Deque<Closeable> resources = new ArrayDeque<>();
 
     /** @param end makes what was emitted durable */
-    private record OpenOutput(Emitter<Object, Object> emitter, Closeable end) {}
+    private record OpenOutput(Emitter<Object, Object> emitter, Optional<BatchWriter> batches, Closeable end) {}
 
     private record Part(RecordWriter<Object, Object> writer, OutputFile file) {}
 
@@ -65,6 +68,11 @@ public final class TaskOutputs implements Closeable {
             }
         }
         return open[output].emitter;
+    }
+
+    /** Takes batches for the file of an output that is open. Empty unless there is one file, whose format can. */
+    public Optional<BatchWriter> batches(int output) {
+        return open[output].batches;
     }
 
     /**
@@ -98,7 +106,27 @@ public final class TaskOutputs implements Closeable {
                         throw unwritable(plan, e);
                     }
                 },
+                writer instanceof BatchWriter batches
+                                && plan.types().valueClass().isRecord()
+                        ? Optional.of(new OutputBatches(plan, batches))
+                        : Optional.empty(),
                 () -> release(part.writer, part.file));
+    }
+
+    private record OutputBatches(OutputPlan<?, ?> plan, BatchWriter out) implements BatchWriter {
+        @Override
+        public void write(Column[] components, int[] rows, int count) {
+            try {
+                out.write(components, rows, count);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        }
+
+        @Override
+        public int refusedRow() {
+            return out.refusedRow();
+        }
     }
 
     private OpenOutput toDirectories(int output, OutputPlan<Object, Object> plan) throws IOException {
@@ -111,7 +139,7 @@ public final class TaskOutputs implements Closeable {
                 throw unwritable(plan, e);
             }
         };
-        return new OpenOutput(emitter, () -> {
+        return new OpenOutput(emitter, Optional.empty(), () -> {
             for (DirectoryBuffer.Directory directory : buffer.directories()) {
                 Part part = part(output, plan, directory.path() + "/");
                 directory.copyTo(part.writer, host::progress);
@@ -151,7 +179,7 @@ public final class TaskOutputs implements Closeable {
                 throw new ConnectorFailure(sink.name(), e);
             }
         };
-        return new OpenOutput(emitter, () -> {
+        return new OpenOutput(emitter, Optional.empty(), () -> {
             receipts.put(output, ConnectorFailure.calling(sink.name(), () -> Participant.checked(writer.prepare())));
             release(writer);
         });

@@ -3,12 +3,14 @@ package io.rondo.plan.task;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
+import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** What an engine gives the {@link Pipeline} of one attempt. All methods are called on the task's thread. */
 public interface TaskHost {
@@ -22,6 +24,14 @@ public interface TaskHost {
 
     /** The same for an output, in which the task leaves a file even if it emits nothing. */
     Emitter<Object, Object> write(int output) throws Exception;
+
+    /**
+     * Takes batches for an output whose emitter has been asked for, into the same file. Empty if the output takes only
+     * single records.
+     */
+    default Optional<BatchWriter> batches(int output) {
+        return Optional.empty();
+    }
 
     /** The task's partition of a shuffle, as {@link Shuffle#encoded} groups it. The host closes it. */
     Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
