@@ -97,6 +97,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.7</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
+    <tpch.version>1.2</tpch.version>
     <zookeeper.version>3.9.5</zookeeper.version>
     <zstd.version>1.5.7-9</zstd.version>
   </properties>
@@ -346,6 +347,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trino.tpch</groupId>
+        <artifactId>tpch</artifactId>
+        <version>${tpch.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

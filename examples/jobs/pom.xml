@@ -33,6 +33,11 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-formats</artifactId>
     </dependency>
+    <!-- Generates the tables of TPC-H. It runs with the engine's Guava, or with Spark's. -->
+    <dependency>
+      <groupId>io.trino.tpch</groupId>
+      <artifactId>tpch</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-testing</artifactId>

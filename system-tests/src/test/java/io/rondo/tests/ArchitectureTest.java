@@ -75,6 +75,7 @@ class ArchitectureTest {
                     "io.rondo.plan.usage",
                     "io.rondo.plan.loop"),
             new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.plan.aggregate"),
+            new Confinement("TPC-H's generator", List.of("io.trino.tpch.."), "io.rondo.examples.tpch"),
             new Confinement("Prometheus", List.of("io.prometheus.."), "io.rondo.command.monitoring"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
             new Confinement("Commons Compress", List.of("org.apache.commons.compress.."), "io.rondo.compression.."),
@@ -211,7 +212,8 @@ class ArchitectureTest {
                         "io.rondo.api..",
                         "io.rondo.client",
                         "io.rondo.formats..",
-                        "io.rondo.examples.."));
+                        "io.rondo.examples..",
+                        "io.trino.tpch"));
     }
 
     /** The factories of the API create the engine's formats, and views decode text. */

@@ -1,0 +1,48 @@
+package io.rondo.examples.tpch;
+
+import static io.rondo.api.Aggregates.sum;
+
+import io.rondo.api.Dataset;
+import io.rondo.formats.row.Column;
+
+/** Returned items: the twenty customers whose returns from the orders of a quarter were worth the most. */
+final class Query10 {
+    private Query10() {}
+
+    record Loss(long customer, double revenue) {}
+
+    record Row(
+            @Column("c_custkey") long customer,
+            @Column("c_name") String name,
+            double revenue,
+            @Column("c_acctbal") double balance,
+            @Column("n_name") String nation,
+            @Column("c_address") String address,
+            @Column("c_phone") String phone,
+            @Column("c_comment") String comment) {}
+
+    static Dataset<?, Row> of(Tables tables) {
+        Days quarter = Days.monthsFrom(1993, 10, 3);
+        var orders = tables.orders().filter(order -> quarter.contains(order.date()));
+        var losses = tables.lineItems()
+                .filter(item -> item.returnFlag().equals("R"))
+                .join(orders, LineItem::order, Order::key, (item, order) -> new Loss(order.customer(), item.revenue()))
+                .groupBy(Loss::customer)
+                .aggregate(sum(Loss::revenue));
+        var nations = tables.nations().keyBy(Nation::key).map(Nation::name).lookup();
+        return tables.customers()
+                .keyBy(Customer::key)
+                .join(
+                        losses,
+                        (c, revenue) -> new Row(
+                                c.key(),
+                                c.name(),
+                                revenue,
+                                c.balance(),
+                                nations.get(c.nation()),
+                                c.address(),
+                                c.phone(),
+                                c.comment()))
+                .top(20, Row::revenue);
+    }
+}

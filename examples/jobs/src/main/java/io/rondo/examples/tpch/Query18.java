@@ -1,0 +1,44 @@
+package io.rondo.examples.tpch;
+
+import static io.rondo.api.Aggregates.sum;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.codec.Descending;
+import io.rondo.formats.row.Column;
+import java.time.LocalDate;
+
+/** Large volume customers: the hundred dearest orders of more than 300 units, and who placed them. */
+final class Query18 {
+    private Query18() {}
+
+    record LargeOrder(long key, long customer, LocalDate date, double price, double quantity) {}
+
+    record Row(
+            @Column("c_name") String name,
+            @Column("c_custkey") long customer,
+            @Column("o_orderkey") long order,
+            @Column("o_orderdate") LocalDate date,
+            @Column("o_totalprice") double price,
+            @Column("sum_quantity") double quantity) {}
+
+    record Rank(@Descending double price, LocalDate date) {}
+
+    static Dataset<?, Row> of(Tables tables) {
+        var quantities = tables.lineItems()
+                .groupBy(LineItem::order)
+                .aggregate(sum(LineItem::quantity))
+                .filter(quantity -> quantity > 300);
+        return tables.orders()
+                .keyBy(Order::key)
+                .join(
+                        quantities,
+                        (o, quantity) -> new LargeOrder(o.key(), o.customer(), o.date(), o.totalPrice(), quantity))
+                .join(
+                        tables.customers(),
+                        LargeOrder::customer,
+                        Customer::key,
+                        (o, c) -> new Row(c.name(), c.key(), o.key(), o.date(), o.price(), o.quantity()))
+                .sortedBy(row -> new Rank(row.price(), row.date()))
+                .limit(100);
+    }
+}

@@ -1,0 +1,66 @@
+package io.rondo.examples.tpch;
+
+import static io.rondo.api.Aggregates.count;
+import static io.rondo.api.Aggregates.max;
+import static io.rondo.api.Aggregates.min;
+import static io.rondo.api.Aggregates.sum;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.codec.Descending;
+import io.rondo.formats.row.Column;
+import java.util.List;
+
+/** Suppliers who kept orders waiting: those of Saudi Arabia who alone were late for an order with other suppliers. */
+final class Query21 {
+    private Query21() {}
+
+    /** The late items of an order. It has a culprit if several suppliers took part and only that one was late. */
+    record Delay(boolean hasCulprit, long supplier, long items) {}
+
+    record Row(
+            @Column("s_name") String name,
+            @Column("numwait") long items) {}
+
+    record Rank(@Descending long items, String name) {}
+
+    static Dataset<?, Row> of(Tables tables) {
+        var suppliers = tables.suppliersOf("SAUDI ARABIA").keyBy(Supplier::key).map(Supplier::name);
+        var lateItems = tables.lineItems()
+                .filter(LineItem::late)
+                .keyBy(LineItem::supplier)
+                .semiJoin(suppliers);
+        var delayed = tables.orders()
+                .filter(order -> order.status().equals("F"))
+                .semiJoin(lateItems, Order::key, LineItem::order);
+
+        // Some suppliers are one and the same if the smallest of their keys is also the largest.
+        var first = min(LineItem::supplier);
+        var last = max(LineItem::supplier);
+        var firstLate = min(Query21::supplierIfLate);
+        var lastLate = max(Query21::supplierIfLate);
+        var late = count(Query21::supplierIfLate);
+        return tables.lineItems()
+                .semiJoin(delayed, LineItem::order, Order::key)
+                .byKey()
+                .aggregate(
+                        List.of(first, last, firstLate, lastLate, late),
+                        (order, items) -> new Delay(
+                                items.get(first) < items.get(last)
+                                        && items.get(firstLate).equals(items.get(lastLate)),
+                                items.get(firstLate),
+                                items.get(late)))
+                .filter(Delay::hasCulprit)
+                .keyBy(Delay::supplier)
+                .join(suppliers, (delay, name) -> new Row(name, delay.items()))
+                .groupBy(Row::name)
+                .aggregate(sum(Row::items))
+                .mapWithKey(Row::new)
+                .sortedBy(row -> new Rank(row.items(), row.name()))
+                .limit(100);
+    }
+
+    /** Null for an item that came in time, so that aggregates skip it. */
+    private static Long supplierIfLate(LineItem item) {
+        return item.late() ? item.supplier() : null;
+    }
+}

@@ -1,0 +1,45 @@
+package io.rondo.examples.tpch;
+
+import static io.rondo.api.Aggregates.sum;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.codec.Descending;
+import io.rondo.formats.row.Column;
+import java.time.LocalDate;
+
+/** Shipping priority: the ten orders of a market segment with the most revenue still to ship. */
+final class Query3 {
+    private Query3() {}
+
+    record Sale(long order, LocalDate date, int priority, double revenue) {}
+
+    record Group(long order, LocalDate date, int priority) {}
+
+    record Row(
+            @Column("l_orderkey") long order,
+            double revenue,
+            @Column("o_orderdate") LocalDate date,
+            @Column("o_shippriority") int priority) {}
+
+    record Rank(@Descending double revenue, LocalDate date) {}
+
+    static Dataset<?, Row> of(Tables tables) {
+        LocalDate day = LocalDate.of(1995, 3, 15);
+        var customers = tables.customers().filter(customer -> customer.segment().equals("BUILDING"));
+        var orders = tables.orders()
+                .filter(order -> order.date().isBefore(day))
+                .semiJoin(customers, Order::customer, Customer::key);
+        return tables.lineItems()
+                .filter(item -> item.shipDate().isAfter(day))
+                .join(
+                        orders,
+                        LineItem::order,
+                        Order::key,
+                        (item, order) -> new Sale(order.key(), order.date(), order.shipPriority(), item.revenue()))
+                .groupBy(sale -> new Group(sale.order(), sale.date(), sale.priority()))
+                .aggregate(sum(Sale::revenue))
+                .mapWithKey((key, revenue) -> new Row(key.order(), revenue, key.date(), key.priority()))
+                .sortedBy(row -> new Rank(row.revenue(), row.date()))
+                .limit(10);
+    }
+}
