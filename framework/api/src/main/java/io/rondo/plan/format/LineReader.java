@@ -50,6 +50,11 @@ public abstract class LineReader<K, V> implements RecordReader<K, V> {
         }
     }
 
+    /** Whether the file is compressed. */
+    public final boolean decompresses() {
+        return compressed != null;
+    }
+
     @Override
     public final boolean next() throws IOException {
         return lines.next();

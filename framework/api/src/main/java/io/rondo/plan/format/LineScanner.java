@@ -122,6 +122,24 @@ final class LineScanner {
     }
 
     /**
+     * Passes over the lines after the current one, as far as they start in the slice and are whole in the buffer.
+     *
+     * @return the position in {@link #bytes} after the last line and its line end
+     */
+    int passBufferedLines() {
+        long ownBytes = sliceEnd - bufferAt;
+        if (next < ownBytes) {
+            int feed = ownBytes < filled ? ByteScan.indexOf('\n', buffer, (int) ownBytes - 1, filled) : -1;
+            int end = feed < 0 ? filled : feed + 1;
+            while (end > next && buffer[end - 1] != '\n') {
+                end--;
+            }
+            next = end;
+        }
+        return next;
+    }
+
+    /**
      * Skips the byte order mark U+FEFF, which tools on Windows write at the start of a file. It is not part of the
      * text.
      */

@@ -1,0 +1,29 @@
+package io.rondo.plan.format;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import java.io.IOException;
+
+/**
+ * Reads the lines of a slice many at a time, for formats that find the line ends themselves. A value is a view of one
+ * or more whole lines with their line ends, which only the file's last line may lack. Its key is the position of its
+ * first byte.
+ */
+public final class LineRuns extends LineReader<Long, ByteView> {
+    private final ByteView view = new ByteView();
+
+    public LineRuns(InputFile file, FileSlice slice) throws IOException {
+        super(file, slice);
+    }
+
+    @Override
+    public Long key() {
+        return lines.offset();
+    }
+
+    @Override
+    public ByteView value() {
+        return view.set(lines.bytes(), lines.start(), lines.passBufferedLines() - lines.start());
+    }
+}
