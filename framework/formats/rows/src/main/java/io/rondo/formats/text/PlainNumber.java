@@ -1,0 +1,116 @@
+package io.rondo.formats.text;
+
+import io.rondo.plan.bytes.ByteScan;
+import java.math.BigDecimal;
+
+/** The last number that was read from a text such as -12.5: an optional minus, digits, and at most one point. */
+final class PlainNumber {
+    /** So many digits stay below 2^64, so an overflow shows in the sign. */
+    private static final int MAX_LENGTH = 19;
+
+    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long HIGH_NIBBLES = 0xF0F0F0F0F0F0F0F0L;
+
+    /** A point after the exclusive or that turns digits into their values. */
+    private static final int POINT = '.' ^ '0';
+
+    /** A bit that {@link #POINT} has, and no digit's value. */
+    private static final long POINT_BITS = 0x10 * EACH_BYTE;
+
+    private static final long MAX_EXACT_DOUBLE = 1L << 53;
+    private static final long MAX_EXACT_FLOAT = 1L << 24;
+    private static final int MAX_EXACT_FLOAT_POWER = 10;
+    private static final double[] POWERS_OF_TEN = {
+        1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18
+    };
+
+    private boolean negative;
+    private long digits;
+    private int scale;
+
+    /** Returns false if the text has another form. The array must go on for eight bytes after the text. */
+    boolean read(byte[] bytes, int start, int end) {
+        negative = bytes[start] == '-';
+        int first = negative ? start + 1 : start;
+        int length = end - first;
+        return length <= Long.BYTES
+                ? length > 0 && readWord(ByteScan.word(bytes, first), length)
+                : length <= MAX_LENGTH && readBytes(bytes, first, end);
+    }
+
+    /**
+     * Reads up to eight characters without a loop. They are moved to the word's high end, which gives them leading
+     * zeros, and those before the point move up to close its gap. Three multiplications then join neighbouring digits
+     * to pairs, pairs to fours, and fours to the number.
+     */
+    private boolean readWord(long text, int length) {
+        long word = (text ^ '0' * EACH_BYTE) << (Long.SIZE - Byte.SIZE * length);
+        long points = word & POINT_BITS;
+        scale = 0;
+        if (points != 0) {
+            int shift = Long.numberOfTrailingZeros(points) & -Byte.SIZE;
+            if ((word >>> shift & 0xFF) != POINT || length == 1) {
+                return false;
+            }
+            word = (word & ~0xFFL << shift) | (word & (1L << shift) - 1) << Byte.SIZE;
+            scale = Long.BYTES - 1 - (shift >>> 3);
+        }
+        boolean onlyDigits = ((word | word + 6 * EACH_BYTE) & HIGH_NIBBLES) == 0;
+        word = (word * 10 + (word >>> 8)) & 0x00FF00FF00FF00FFL;
+        word = (word * 100 + (word >>> 16)) & 0x0000FFFF0000FFFFL;
+        digits = (word * 10_000 + (word >>> 32)) & 0xFFFFFFFFL;
+        return onlyDigits;
+    }
+
+    private boolean readBytes(byte[] bytes, int start, int end) {
+        long value = 0;
+        int point = -1;
+        for (int at = start; at < end; at++) {
+            int digit = bytes[at] - '0';
+            if (digit >= 0 && digit <= 9) {
+                value = value * 10 + digit;
+            } else if (bytes[at] == '.' && point < 0) {
+                point = at;
+            } else {
+                return false;
+            }
+        }
+        digits = value;
+        scale = point < 0 ? 0 : end - point - 1;
+        return value >= 0;
+    }
+
+    /** Whether the number has no decimals, and a magnitude of at most {@code max}. */
+    boolean isWhole(long max) {
+        return scale == 0 && digits <= max;
+    }
+
+    /** The digits without the point. */
+    long unscaled() {
+        return negative ? -digits : digits;
+    }
+
+    BigDecimal toDecimal() {
+        return BigDecimal.valueOf(unscaled(), scale);
+    }
+
+    /** Whether digits and power of ten are both exact as doubles. Their quotient is then rounded correctly. */
+    boolean isShortDouble() {
+        return digits <= MAX_EXACT_DOUBLE;
+    }
+
+    double toDouble() {
+        double magnitude = (double) digits / POWERS_OF_TEN[scale];
+        return negative ? -magnitude : magnitude;
+    }
+
+    /** Like {@link #isShortDouble}. */
+    boolean isShortFloat() {
+        return digits <= MAX_EXACT_FLOAT && scale <= MAX_EXACT_FLOAT_POWER;
+    }
+
+    float toFloat() {
+        float magnitude = (float) digits / (float) POWERS_OF_TEN[scale];
+        return negative ? -magnitude : magnitude;
+    }
+}

@@ -1,0 +1,104 @@
+package io.rondo.formats.text;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.Month;
+import java.time.Year;
+
+/** Reads the usual forms of dates and times. Each method returns null for any other text, valid or not. */
+final class PlainTimes {
+    private static final int DATE_LENGTH = "2024-01-31".length();
+    private static final int TIME_LENGTH = "12:00:00".length();
+    private static final int OFFSET_LENGTH = "+01:00".length();
+    private static final int HOURS_OFFSET_LENGTH = "+01".length();
+    private static final int NANO_DIGITS = 9;
+    private static final int MAX_OFFSET_MINUTES = 18 * 60;
+    private static final long SECONDS_PER_DAY = 86_400;
+
+    /** Stands for characters that are no number. It is too large for each part of a time. */
+    private static final int INVALID = 1 << 16;
+
+    private PlainTimes() {}
+
+    /** Reads 2024-01-31. */
+    static LocalDate date(byte[] bytes, int start, int end) {
+        if (end - start != DATE_LENGTH || bytes[start + 4] != '-' || bytes[start + 7] != '-') {
+            return null;
+        }
+        int year = twoDigits(bytes, start) * 100 + twoDigits(bytes, start + 2);
+        int month = twoDigits(bytes, start + 5);
+        int day = twoDigits(bytes, start + 8);
+        boolean exists = year < INVALID
+                && month >= 1
+                && month <= 12
+                && day >= 1
+                && day <= Month.of(month).length(Year.isLeap(year));
+        return exists ? LocalDate.of(year, month, day) : null;
+    }
+
+    /** Reads 12:00:00, with up to nine decimals. */
+    static LocalTime time(byte[] bytes, int start, int end) {
+        if (end - start < TIME_LENGTH || bytes[start + 2] != ':' || bytes[start + 5] != ':') {
+            return null;
+        }
+        int hour = twoDigits(bytes, start);
+        int minute = twoDigits(bytes, start + 3);
+        int second = twoDigits(bytes, start + 6);
+        int nanos = end - start == TIME_LENGTH ? 0 : nanos(bytes, start + TIME_LENGTH, end);
+        return hour < 24 && minute < 60 && second < 60 && nanos >= 0 ? LocalTime.of(hour, minute, second, nanos) : null;
+    }
+
+    /** Reads a date, a T or a space, a time, and optionally an offset: Z, +01 or +01:00. The default is UTC. */
+    static Instant instant(byte[] bytes, int start, int end) {
+        int between = start + DATE_LENGTH;
+        if (end - between <= TIME_LENGTH || (bytes[between] != 'T' && bytes[between] != ' ')) {
+            return null;
+        }
+        int timeEnd = end;
+        int offsetMinutes = 0;
+        if (bytes[end - 1] == 'Z') {
+            timeEnd--;
+        } else if (isSign(bytes[end - HOURS_OFFSET_LENGTH])) {
+            timeEnd -= HOURS_OFFSET_LENGTH;
+            offsetMinutes = twoDigits(bytes, timeEnd + 1) * 60;
+        } else if (isSign(bytes[end - OFFSET_LENGTH]) && bytes[end - 3] == ':' && twoDigits(bytes, end - 2) < 60) {
+            timeEnd -= OFFSET_LENGTH;
+            offsetMinutes = twoDigits(bytes, timeEnd + 1) * 60 + twoDigits(bytes, end - 2);
+        }
+        LocalDate date = date(bytes, start, between);
+        LocalTime time = time(bytes, between + 1, timeEnd);
+        if (date == null || time == null || offsetMinutes > MAX_OFFSET_MINUTES) {
+            return null;
+        }
+        int offsetSeconds = offsetMinutes * (timeEnd < end && bytes[timeEnd] == '-' ? -60 : 60);
+        return Instant.ofEpochSecond(date.toEpochDay() * SECONDS_PER_DAY - offsetSeconds, time.toNanoOfDay());
+    }
+
+    private static boolean isSign(byte character) {
+        return character == '+' || character == '-';
+    }
+
+    /** Reads a point and the decimals of a second; -1 for other text. */
+    private static int nanos(byte[] bytes, int point, int end) {
+        int decimals = end - point - 1;
+        if (bytes[point] != '.' || decimals < 1 || decimals > NANO_DIGITS) {
+            return -1;
+        }
+        int nanos = 0;
+        for (int i = 1; i <= NANO_DIGITS; i++) {
+            int digit = i <= decimals ? bytes[point + i] - '0' : 0;
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            nanos = nanos * 10 + digit;
+        }
+        return nanos;
+    }
+
+    private static int twoDigits(byte[] bytes, int at) {
+        int tens = bytes[at] - '0';
+        int ones = bytes[at + 1] - '0';
+        return (tens | ones | 9 - tens | 9 - ones) < 0 ? INVALID : tens * 10 + ones;
+    }
+}

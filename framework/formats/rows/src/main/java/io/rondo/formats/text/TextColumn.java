@@ -1,0 +1,101 @@
+package io.rondo.formats.text;
+
+import io.rondo.formats.row.ScalarType;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytes.Utf8;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+
+/**
+ * Fills a column from texts in UTF-8. The usual forms of numbers and times are read from their bytes. All else goes to
+ * {@link ScalarType#parse}, so that alone decides what is valid, and words the refusals.
+ */
+public final class TextColumn {
+    /** How many bytes an array must have after a text, since whole words are read. They may hold anything. */
+    public static final int PADDING = ValueCache.KEY_BYTES;
+
+    /** The quick way that is tried for a text. */
+    private enum Route {
+        WHOLE,
+        DOUBLE,
+        FLOAT,
+        DECIMAL,
+        CACHED,
+        NONE
+    }
+
+    private final ScalarType type;
+    private final Column column;
+    private final Route route;
+    private final long maxWhole;
+    private final PlainNumber number = new PlainNumber();
+    private final ValueCache cache;
+
+    /** @param columns how many columns are read beside each other */
+    public TextColumn(ScalarType type, Column column, int columns) {
+        this.type = type;
+        this.column = column;
+        route = switch (type.kind()) {
+            case BYTE, SHORT, INT, LONG -> Route.WHOLE;
+            case DOUBLE -> Route.DOUBLE;
+            case FLOAT -> Route.FLOAT;
+            case DECIMAL -> type.javaClass() == BigDecimal.class ? Route.DECIMAL : Route.CACHED;
+            case BYTES -> Route.NONE; // rows must not share an array
+            default -> Route.CACHED;
+        };
+        maxWhole = switch (type.kind()) {
+            case BYTE -> Byte.MAX_VALUE;
+            case SHORT -> Short.MAX_VALUE;
+            case INT -> Integer.MAX_VALUE;
+            default -> Long.MAX_VALUE;
+        };
+        cache = route == Route.CACHED ? new ValueCache(this::parse, columns) : null;
+    }
+
+    public boolean holdsBytes() {
+        return type.kind() == ScalarType.Kind.BYTES;
+    }
+
+    /** Sets a row to the value of a text. Throws {@link io.rondo.formats.row.BadValue} if it has none. */
+    public void set(int row, byte[] bytes, int start, int end) {
+        if (route == Route.CACHED) {
+            column.set(row, cache.get(bytes, start, end));
+        } else if (!number.read(bytes, start, end) || !setNumber(row)) {
+            column.set(row, parse(bytes, start, end));
+        }
+    }
+
+    private boolean setNumber(int row) {
+        if (route == Route.DOUBLE && number.isShortDouble()) {
+            column.setNumber(row, Double.doubleToRawLongBits(number.toDouble()));
+        } else if (route == Route.WHOLE && number.isWhole(maxWhole)) {
+            column.setNumber(row, number.unscaled());
+        } else if (route == Route.DECIMAL) {
+            column.objects[row] = number.toDecimal();
+        } else if (route == Route.FLOAT && number.isShortFloat()) {
+            column.setNumber(row, Float.floatToRawIntBits(number.toFloat()));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private Object parse(byte[] bytes, int start, int end) {
+        Object value =
+                switch (type.kind()) {
+                    case STRING -> Utf8.decode(bytes, start, end - start);
+                    case DATE -> PlainTimes.date(bytes, start, end);
+                    case TIME -> PlainTimes.time(bytes, start, end);
+                    case INSTANT -> PlainTimes.instant(bytes, start, end);
+                    case LOCAL_DATE_TIME -> inUtc(PlainTimes.instant(bytes, start, end));
+                    default -> null;
+                };
+        return value != null ? value : type.parse(Utf8.decode(bytes, start, end - start));
+    }
+
+    private static LocalDateTime inUtc(Instant time) {
+        return time == null ? null : LocalDateTime.ofEpochSecond(time.getEpochSecond(), time.getNano(), ZoneOffset.UTC);
+    }
+}
