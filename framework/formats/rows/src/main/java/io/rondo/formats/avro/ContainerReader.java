@@ -3,8 +3,8 @@ package io.rondo.formats.avro;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
-import io.rondo.formats.file.SliceReader;
 import io.rondo.formats.row.BadValue;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.Decoder;
 
 /** Reads the blocks of a container file whose preceding sync marker begins in a slice, as Hadoop does. */
-abstract class ContainerReader<K, V> implements SliceReader<K, V> {
+abstract class ContainerReader implements Closeable {
     private final InputFile file;
     private final long end;
     private final DataFileReader<Object> container;
@@ -73,7 +73,7 @@ abstract class ContainerReader<K, V> implements SliceReader<K, V> {
         return rowInBlock;
     }
 
-    @Override
+    /** Decodes the next record. Returns false if the slice has no more. */
     public final boolean next() throws IOException {
         while (!container.pastSync(end)) {
             rowInBlock = container.previousSync() == block ? rowInBlock + 1 : 0;
@@ -92,13 +92,16 @@ abstract class ContainerReader<K, V> implements SliceReader<K, V> {
         return false;
     }
 
-    @Override
+    /** Where the current block begins. */
     public final long offset() {
         return block;
     }
 
-    @Override
     public final String place() {
+        return place(block, rowInBlock);
+    }
+
+    static String place(long block, long rowInBlock) {
         return "row " + (rowInBlock + 1) + " of the block at byte " + block;
     }
 

@@ -9,6 +9,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.formats.file.CheckedReader;
 import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.file.SliceReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -79,7 +80,7 @@ public final class StoredRecords {
         }
     }
 
-    private static final class StoredReader<K, V> extends ContainerReader<K, V> {
+    private static final class StoredReader<K, V> extends ContainerReader implements SliceReader<K, V> {
         private final FieldCodec<K> keys;
         private final FieldCodec<V> values;
         private K key;

@@ -51,7 +51,7 @@ final class ValueReaders {
     }
 
     /** A branch of a union need not fit as long as no row takes it. */
-    private static ValueReader branch(Schema schema, ColumnType type) {
+    static ValueReader branch(Schema schema, ColumnType type) {
         try {
             return of(schema, type);
         } catch (BadValue e) {

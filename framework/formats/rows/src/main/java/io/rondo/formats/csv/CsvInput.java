@@ -3,7 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
-import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
@@ -18,8 +18,13 @@ public final class CsvInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new CsvRows<>(file, slice, columns, options);
+    protected boolean readsBatches() {
+        return true;
+    }
+
+    @Override
+    protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new CsvBatches(file, slice, columns, options);
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** Reads and writes CSV, with FastCSV. */
+/** Reads and writes CSV. */
 package io.rondo.formats.csv;

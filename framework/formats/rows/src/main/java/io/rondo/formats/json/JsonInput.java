@@ -3,7 +3,7 @@ package io.rondo.formats.json;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
-import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
@@ -14,8 +14,13 @@ public final class JsonInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new JsonRows<>(file, slice, columns);
+    protected boolean readsBatches() {
+        return true;
+    }
+
+    @Override
+    protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new JsonBatches(file, slice, columns);
     }
 
     @Override

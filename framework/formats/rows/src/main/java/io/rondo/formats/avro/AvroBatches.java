@@ -1,0 +1,161 @@
+package io.rondo.formats.avro;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
+import io.rondo.plan.batch.Column;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.Decoder;
+
+/** Reads a slice of an Avro file. The selected fields are decoded as their rows go by, and the others are skipped. */
+final class AvroBatches extends ContainerReader implements SliceBatches {
+    /** A key is the block's offset, shifted by this, plus the row's number in the block. No byte holds so many rows. */
+    private static final int ROW_BITS = 20;
+
+    /** A batch ends when its rows take so many bytes in their decompressed blocks. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    /** Decodes a value of the file's schema into a row of the columns. */
+    private interface RowReader {
+        void read(Decoder in, int row) throws IOException;
+    }
+
+    private final RowType<?> type;
+    private final Column[] columns;
+    private final long[] blocks = new long[Column.BATCH_ROWS];
+    private final long[] rowsInBlock = new long[Column.BATCH_ROWS];
+    private RowReader reader;
+    private int filled;
+    private long batchBytes;
+
+    AvroBatches(InputFile file, FileSlice slice, RowType<?> type) throws IOException {
+        super(file, slice);
+        this.type = type;
+        columns = new Column[type.fields().size()];
+        ValueReaders.of(schema(), type); // the shapes must fit, also those of fields that are not selected
+    }
+
+    @Override
+    public void select(BitSet fields) {
+        fields.stream().forEach(field -> columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS));
+        if (schema().isUnion()) {
+            List<RowReader> branches = schema().getTypes().stream()
+                    .map(branch -> branch(branch, fields))
+                    .toList();
+            reader = (in, row) -> branches.get(in.readIndex()).read(in, row);
+        } else {
+            reader = branch(schema(), fields);
+        }
+    }
+
+    /** A branch of a union need not fit as long as no row takes it. */
+    private RowReader branch(Schema schema, BitSet fields) {
+        try {
+            ValueReaders.of(schema, type);
+            if (schema.getType() != Schema.Type.RECORD) {
+                throw BadValue.mismatch(schema.getType().getName(), type);
+            }
+            return record(schema.getFields(), fields);
+        } catch (BadValue e) {
+            return (in, row) -> {
+                throw e;
+            };
+        }
+    }
+
+    private RowReader record(List<Schema.Field> stored, BitSet fields) {
+        int[] positions =
+                type.positionsIn(stored.stream().map(Schema.Field::name).toList());
+        int[] absent = fields.stream().filter(field -> positions[field] < 0).toArray();
+        Object[] defaults = IntStream.of(absent).mapToObj(type::absent).toArray();
+        Schema[] schemas = stored.stream().map(Schema.Field::schema).toArray(Schema[]::new);
+        AvroColumn[] readers = new AvroColumn[schemas.length];
+        fields.stream().filter(field -> positions[field] >= 0).forEach(field -> {
+            int position = positions[field];
+            readers[position] = new AvroColumn(
+                    schemas[position], type.fields().get(field).type(), columns[field], fields.cardinality());
+        });
+        return (in, row) -> {
+            for (int i = 0; i < readers.length; i++) {
+                try {
+                    if (readers[i] == null) {
+                        GenericDatumReader.skip(schemas[i], in);
+                    } else {
+                        readers[i].read(in, row);
+                    }
+                } catch (BadValue e) {
+                    throw e.in(stored.get(i).name());
+                }
+            }
+            for (int i = 0; i < absent.length; i++) {
+                columns[absent[i]].set(row, defaults[i]);
+            }
+        };
+    }
+
+    @Override
+    public int nextBatch(int[] rows) {
+        for (Column column : columns) {
+            if (column != null) {
+                column.nulls = null;
+            }
+        }
+        batchBytes = 0;
+        for (filled = 0; filled < Column.BATCH_ROWS && batchBytes < BATCH_BYTES && readRow(); filled++) {
+            rows[filled] = filled;
+        }
+        return filled == 0 ? -1 : filled;
+    }
+
+    private boolean readRow() {
+        try {
+            return next();
+        } catch (IOException | RuntimeException | StackOverflowError e) { // a file may nest without end
+            throw new BadRow(filled, e);
+        } finally {
+            blocks[filled] = offset();
+            rowsInBlock[filled] = rowInBlock();
+        }
+    }
+
+    @Override
+    void decode(Decoder in) throws IOException {
+        InputStream block = ((BinaryDecoder) in).inputStream();
+        int before = block.available();
+        reader.read(in, filled);
+        batchBytes += before - block.available();
+    }
+
+    @Override
+    public void decode(int field, int[] rows, int count) {}
+
+    @Override
+    public Column column(int field) {
+        return columns[field];
+    }
+
+    @Override
+    public long key(int row) {
+        return (blocks[row] << ROW_BITS) + rowsInBlock[row];
+    }
+
+    @Override
+    public long offset(int row) {
+        return blocks[row];
+    }
+
+    @Override
+    public String place(int row) {
+        return place(blocks[row], rowsInBlock[row]);
+    }
+}

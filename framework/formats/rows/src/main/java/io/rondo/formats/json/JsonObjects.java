@@ -1,0 +1,205 @@
+package io.rondo.formats.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.text.TextColumn;
+import io.rondo.plan.batch.Column;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads JSON objects into a column for each selected field of a record. Other members are skipped, and missing ones are
+ * null.
+ */
+final class JsonObjects {
+    /** Longer texts are neither numbers nor times, and are not cached. */
+    private static final int SHORT_TEXT = 40;
+
+    private static final int MAX_KNOWN_NAMES = 1024;
+
+    private static final byte MISSING = 0;
+    private static final byte BY_SIMILAR_NAME = 1;
+    private static final byte BY_EQUAL_NAME = 2;
+
+    /** The field for a member's name, and how it was found. */
+    private record Match(int field, byte found) {}
+
+    private static final Match SKIPPED = new Match(-1, MISSING);
+
+    private final RowType<?> type;
+    private final int[] selected;
+    private final Column[] columns;
+    private final TextColumn[] texts;
+    private final Map<String, Match> matches = new HashMap<>();
+    private final Map<RowType<?>, JsonObjects> nested = new HashMap<>();
+    private final byte[] shortText = new byte[SHORT_TEXT + TextColumn.PADDING];
+
+    /** For each field, how the current object has given its value, and the failure if that does not fit. */
+    private final byte[] found;
+
+    private final BadValue[] failures;
+
+    JsonObjects(RowType<?> type, BitSet fields, int rows) {
+        this.type = type;
+        int width = type.fields().size();
+        selected = fields.stream().toArray();
+        columns = new Column[width];
+        texts = new TextColumn[width];
+        found = new byte[width];
+        failures = new BadValue[width];
+        for (int field : selected) {
+            columns[field] = Column.of(type.classOf(field), rows);
+            if (type.fields().get(field).type() instanceof ScalarType scalar) {
+                texts[field] = new TextColumn(scalar, columns[field], selected.length);
+            }
+        }
+    }
+
+    Column column(int field) {
+        return columns[field];
+    }
+
+    /** Begins a batch. */
+    void clear() {
+        for (int field : selected) {
+            columns[field].nulls = null;
+        }
+    }
+
+    /** Reads the object whose start is the current token. */
+    void read(JsonParser parser, int row) throws IOException {
+        Arrays.fill(found, MISSING);
+        int depth = parser.getParsingContext().getNestingDepth();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            Match match = match(name);
+            int field = match.field();
+            if (field < 0 || match.found() < found[field]) {
+                parser.skipChildren();
+                continue;
+            }
+            found[field] = match.found();
+            try {
+                readField(parser, field, row);
+                failures[field] = null;
+            } catch (BadValue e) {
+                // A later member may replace this one, as id does ID.
+                failures[field] = e.in(name);
+                while (parser.getParsingContext().getNestingDepth() > depth) {
+                    parser.nextToken();
+                }
+            }
+        }
+        for (int field : selected) {
+            if (found[field] == MISSING) {
+                columns[field].set(row, type.absent(field));
+            } else if (failures[field] != null) {
+                throw failures[field];
+            }
+        }
+    }
+
+    private Match match(String name) {
+        Match match = matches.get(name);
+        if (match == null) {
+            int field = type.fieldOf(name);
+            match = field < 0 || columns[field] == null
+                    ? SKIPPED
+                    : new Match(field, type.fields().get(field).name().equals(name) ? BY_EQUAL_NAME : BY_SIMILAR_NAME);
+            if (matches.size() < MAX_KNOWN_NAMES) {
+                matches.put(name, match);
+            }
+        }
+        return match;
+    }
+
+    private void readField(JsonParser parser, int field, int row) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (texts[field] != null && token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+            int length = copyShortText(parser);
+            // A whole number is no text: it has no negative zero, and is no Base64.
+            boolean whole = token == JsonToken.VALUE_NUMBER_INT;
+            if (length >= 0 && !(whole && (isNegativeZero() || texts[field].holdsBytes()))) {
+                texts[field].set(row, shortText, 0, length);
+                return;
+            }
+        }
+        columns[field].set(row, value(parser, type.fields().get(field).type()));
+    }
+
+    /** Copies the token's text and returns its length; -1 if it is long or not ASCII. */
+    private int copyShortText(JsonParser parser) throws IOException {
+        int length = parser.getTextLength();
+        if (length > SHORT_TEXT) {
+            return -1;
+        }
+        char[] chars = parser.getTextCharacters();
+        int offset = parser.getTextOffset();
+        int all = 0;
+        for (int i = 0; i < length; i++) {
+            all |= chars[offset + i];
+            shortText[i] = (byte) chars[offset + i];
+        }
+        return all <= Byte.MAX_VALUE ? length : -1;
+    }
+
+    private boolean isNegativeZero() {
+        return shortText[0] == '-' && shortText[1] == '0';
+    }
+
+    private Object value(JsonParser parser, ColumnType wanted) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.VALUE_NULL) {
+            return null;
+        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar) {
+            return token == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER
+                    ? scalar.fromLong(parser.getLongValue())
+                    : scalar.parse(parser.getText());
+        } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
+            return nested.computeIfAbsent(record, JsonObjects::ofSingleRecords).record(parser);
+        } else if (token == JsonToken.START_OBJECT && wanted instanceof MapType map) {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                parser.nextToken();
+                entries.put(map.key().parse(key), value(parser, map.value()));
+            }
+            return entries;
+        } else if (token == JsonToken.START_ARRAY && wanted instanceof ListType list) {
+            List<Object> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(parser, list.element()));
+            }
+            return list.create(elements);
+        }
+        throw BadValue.mismatch(
+                token.isScalarValue() ? "a single value" : token == JsonToken.START_ARRAY ? "an array" : "an object",
+                wanted);
+    }
+
+    private static JsonObjects ofSingleRecords(RowType<?> type) {
+        var all = new BitSet();
+        all.set(0, type.fields().size());
+        return new JsonObjects(type, all, 1);
+    }
+
+    private Object record(JsonParser parser) throws IOException {
+        read(parser, 0);
+        Object[] values = new Object[columns.length];
+        for (int field = 0; field < values.length; field++) {
+            values[field] = columns[field].get(0, type.classOf(field));
+        }
+        return type.create(values);
+    }
+}
