@@ -6,8 +6,11 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytes.ByteScan;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -15,11 +18,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
-import org.apache.parquet.schema.PrimitiveType;
-import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.apache.parquet.format.Type;
 
 /** The conditions on one column. A row group is read whenever its statistics leave a doubt. */
 final class ColumnFilters {
@@ -27,10 +28,35 @@ final class ColumnFilters {
 
     static RowFilter nullness(RowType<?> row, String column, boolean wantsNull) {
         int field = field(row, column);
-        return new RowFilter(values -> (values[field] == null) == wantsNull, chunks -> {
-            ColumnChunkMetaData chunk = chunks[field];
-            return chunk == null || !hasNulls(chunk, wantsNull ? 0 : chunk.getValueCount());
-        });
+        return RowFilter.of(
+                field, (columns, rows, count) -> keepNulls(columns[field], wantsNull, rows, count), chunks -> {
+                    ChunkStatistics chunk = chunks[field];
+                    return chunk == null || chunk.nulls() != (wantsNull ? 0 : chunk.values());
+                });
+    }
+
+    private static int keepNulls(Column column, boolean wantsNull, int[] rows, int count) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            rows[kept] = row;
+            kept += column.isNull(row) == wantsNull ? 1 : 0;
+        }
+        return kept;
+    }
+
+    /** Keeps the rows whose value has a sort key that passes a test. */
+    private static RowFilter.Rows byKey(int field, ScalarType type, Predicate<Object> test) {
+        return (columns, rows, count) -> {
+            int kept = 0;
+            for (int i = 0; i < count; i++) {
+                Object key = sortKey(columns[field].get(rows[i], type.javaClass()));
+                if (key != null && test.test(key)) {
+                    rows[kept++] = rows[i];
+                }
+            }
+            return kept;
+        };
     }
 
     /**
@@ -40,11 +66,9 @@ final class ColumnFilters {
         int field = field(row, column);
         ScalarType type = comparable(row, column);
         Object bound = bound(row, column, value);
-        return new RowFilter(
-                values -> {
-                    Object key = sortKey(values[field]);
-                    return key != null && bound != null && signs.test(compare(key, bound));
-                },
+        return RowFilter.of(
+                field,
+                byKey(field, type, key -> bound != null && signs.test(compare(key, bound))),
                 chunks -> bound != null
                         && mayMeet(
                                 chunks[field],
@@ -62,11 +86,9 @@ final class ColumnFilters {
                 .map(member -> bound(row, column, member))
                 .filter(Objects::nonNull)
                 .forEach(keys::add);
-        return new RowFilter(
-                values -> {
-                    Object key = sortKey(values[field]);
-                    return key != null && keys.contains(key);
-                },
+        return RowFilter.of(
+                field,
+                byKey(field, type, keys::contains),
                 chunks -> mayMeet(
                         chunks[field],
                         type,
@@ -103,21 +125,14 @@ final class ColumnFilters {
         return field;
     }
 
-    private static boolean hasNulls(ColumnChunkMetaData chunk, long count) {
-        Statistics<?> statistics = chunk.getStatistics();
-        return statistics != null && statistics.isNumNullsSet() && statistics.getNumNulls() == count;
-    }
-
-    private static boolean mayMeet(ColumnChunkMetaData chunk, ScalarType type, BiPredicate<Object, Object> range) {
+    private static boolean mayMeet(ChunkStatistics chunk, ScalarType type, BiPredicate<Object, Object> range) {
         if (chunk == null) {
             return true;
+        } else if (chunk.min() == null) {
+            return chunk.nulls() != chunk.values();
         }
-        Statistics<?> statistics = chunk.getStatistics();
-        if (statistics == null || !statistics.hasNonNullValue()) {
-            return !hasNulls(chunk, chunk.getValueCount());
-        }
-        Object min = limit(statistics.genericGetMin(), chunk.getPrimitiveType(), type);
-        Object max = limit(statistics.genericGetMax(), chunk.getPrimitiveType(), type);
+        Object min = limit(chunk.min(), chunk.column(), type);
+        Object max = limit(chunk.max(), chunk.column(), type);
         return min == null || max == null || compare(min, max) > 0 || range.test(min, max);
     }
 
@@ -125,14 +140,20 @@ final class ColumnFilters {
      * The sort key of a minimum or maximum; null if the column's order is not the type's, as for numbers that are
      * stored as text.
      */
-    private static Object limit(Object stored, PrimitiveType column, ScalarType type) {
+    private static Object limit(byte[] stored, SchemaNode column, ScalarType type) {
+        long raw = Values.span(0, stored.length);
+        if (column.physical != Type.BYTE_ARRAY && stored.length != Math.max(1, column.width())) {
+            return null;
+        } else if (!column.holdsBytes()) {
+            raw = ByteScan.word(Arrays.copyOf(stored, Long.BYTES), 0);
+            raw = stored.length == Integer.BYTES ? (int) raw : raw;
+        }
         try {
-            Object value = LogicalValues.of(column).apply(stored);
+            Object value = LogicalValues.of(column, raw, stored);
             if (value instanceof byte[] bytes) {
                 return type.kind() == ScalarType.Kind.STRING ? new ByteView(bytes) : null;
             }
-            boolean sameOrder =
-                    type.kind() != ScalarType.Kind.STRING && column.getPrimitiveTypeName() != PrimitiveTypeName.INT96;
+            boolean sameOrder = type.kind() != ScalarType.Kind.STRING && column.physical != Type.INT96;
             return sameOrder ? sortKey(type.convert(value)) : null;
         } catch (BadValue e) {
             return null; // reading the row that has the value reports it

@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.StoredValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -8,76 +9,125 @@ import java.nio.ByteOrder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
-import java.util.function.UnaryOperator;
-import org.apache.parquet.io.api.Binary;
-import org.apache.parquet.schema.LogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.Float16LogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.IntLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.TimeLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
-import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.UUIDLogicalTypeAnnotation;
-import org.apache.parquet.schema.PrimitiveType;
-import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import java.util.Arrays;
+import org.apache.parquet.format.Type;
 
 /** Gives the numbers and bytes of a column the meaning that its logical type says. */
 final class LogicalValues {
     private static final long JULIAN_DAY_OF_1970 = 2_440_588;
     private static final long MICROS_PER_DAY = 86_400 * StoredValues.MICROS_PER_SECOND;
 
+    /** The dates from 1915 to 2094 are made once. Threads may race for an element, since a date is immutable. */
+    private static final LocalDate[] DATES = new LocalDate[1 << 16];
+
+    private static final int FIRST_KEPT_DAY = -20_000;
+
     private LogicalValues() {}
 
-    /**
-     * A function from the column's Boolean, Integer, Long, Float, Double or Binary to what {@code ScalarType.convert}
-     * takes.
-     */
-    static UnaryOperator<Object> of(PrimitiveType column) {
-        LogicalTypeAnnotation logical = column.getLogicalTypeAnnotation();
-        if (column.getPrimitiveTypeName() == PrimitiveTypeName.INT96) {
-            return value -> int96((Binary) value);
-        } else if (logical instanceof DecimalLogicalTypeAnnotation decimal) {
-            return value -> value instanceof Binary bytes
-                    ? new BigDecimal(new BigInteger(bytes.getBytes()), decimal.getScale())
-                    : BigDecimal.valueOf(((Number) value).longValue(), decimal.getScale());
-        } else if (logical instanceof DateLogicalTypeAnnotation) {
-            return value -> LocalDate.ofEpochDay((Integer) value);
-        } else if (logical instanceof TimeLogicalTypeAnnotation time) {
-            return value -> StoredValues.time(((Number) value).longValue(), perSecond(time.getUnit()));
-        } else if (logical instanceof TimestampLogicalTypeAnnotation time) {
-            return value -> StoredValues.timestamp((Long) value, perSecond(time.getUnit()), time.isAdjustedToUTC());
-        } else if (logical instanceof IntLogicalTypeAnnotation integer && !integer.isSigned()) {
-            return LogicalValues::unsigned;
-        } else if (logical instanceof UUIDLogicalTypeAnnotation) {
-            return value -> StoredValues.uuid(((Binary) value).getBytes());
-        } else if (logical instanceof Float16LogicalTypeAnnotation) {
-            return value -> Float.valueOf(column.stringifier().stringify((Binary) value));
+    /** Throws {@link BadValue} unless the column's physical type can have its logical one. */
+    static void check(SchemaNode column) {
+        boolean whole = column.physical == Type.INT32 || column.physical == Type.INT64;
+        boolean fixed = column.physical == Type.FIXED_LEN_BYTE_ARRAY;
+        boolean fits =
+                switch (column.meaning) {
+                    case AS_STORED -> true;
+                    case DECIMAL -> whole || fixed || column.physical == Type.BYTE_ARRAY;
+                    case DATE -> column.physical == Type.INT32;
+                    case TIME, UNSIGNED -> whole;
+                    case TIMESTAMP -> column.physical == Type.INT64;
+                    case UUID -> fixed && column.width() == 2 * Long.BYTES;
+                    case FLOAT16 -> fixed && column.width() == Short.BYTES;
+                    case LIST, MAP -> false;
+                };
+        if (!fits) {
+            throw new BadValue("the schema is damaged: " + column.physical + " cannot hold a " + column.meaning);
         }
-        return value -> value instanceof Binary bytes ? bytes.getBytes() : value;
     }
 
-    private static Object unsigned(Object value) {
-        if (value instanceof Integer number) {
-            return Integer.toUnsignedLong(number);
+    /** Makes of a raw value, as {@link Values} decodes it, what {@code ScalarType.convert} takes. */
+    static Object of(SchemaNode column, long raw, byte[] bytes) {
+        return switch (column.meaning) {
+            case DECIMAL ->
+                column.holdsBytes()
+                        ? decimal(bytes, Values.start(raw), Values.length(raw), column.scale)
+                        : BigDecimal.valueOf(raw, column.scale);
+            case DATE -> date((int) raw);
+            case TIME -> StoredValues.time(raw, column.perSecond);
+            case TIMESTAMP -> StoredValues.timestamp(raw, column.perSecond, column.utc);
+            case UNSIGNED -> unsigned(column.physical == Type.INT32 ? Integer.toUnsignedLong((int) raw) : raw);
+            case UUID -> StoredValues.uuid(copy(raw, bytes));
+            case FLOAT16 -> float16(littleEndian(raw, bytes).getShort());
+            default -> asStored(column.physical, raw, bytes);
+        };
+    }
+
+    private static Object asStored(Type physical, long raw, byte[] bytes) {
+        return switch (physical) {
+            case BOOLEAN -> raw != 0;
+            case INT32 -> (int) raw;
+            case INT64 -> raw;
+            case FLOAT -> Float.intBitsToFloat((int) raw);
+            case DOUBLE -> Double.longBitsToDouble(raw);
+            case INT96 -> int96(littleEndian(raw, bytes));
+            case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> copy(raw, bytes);
+        };
+    }
+
+    private static byte[] copy(long span, byte[] bytes) {
+        return Arrays.copyOfRange(bytes, Values.start(span), Values.start(span) + Values.length(span));
+    }
+
+    private static ByteBuffer littleEndian(long span, byte[] bytes) {
+        return ByteBuffer.wrap(bytes, Values.start(span), Values.length(span)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    static LocalDate date(int day) {
+        int index = day - FIRST_KEPT_DAY;
+        if (index < 0 || index >= DATES.length) {
+            return LocalDate.ofEpochDay(day);
         }
-        return (Long) value >= 0 ? value : new BigInteger(Long.toUnsignedString((Long) value));
+        LocalDate date = DATES[index];
+        if (date == null) {
+            date = LocalDate.ofEpochDay(day);
+            DATES[index] = date;
+        }
+        return date;
+    }
+
+    /** The digits are in two's complement, the most significant byte first. Most fit a long, however wide they are. */
+    private static BigDecimal decimal(byte[] bytes, int start, int length, int scale) {
+        if (length == 0) {
+            throw new BadValue("a decimal is damaged: it has no digits");
+        }
+        long digits = bytes[start];
+        for (int i = start + 1; i < start + length; i++) {
+            if (digits << Byte.SIZE >> Byte.SIZE != digits) {
+                return new BigDecimal(new BigInteger(bytes, start, length), scale);
+            }
+            digits = digits << Byte.SIZE | bytes[i] & 0xFF;
+        }
+        return BigDecimal.valueOf(digits, scale);
+    }
+
+    private static Object unsigned(long value) {
+        return value >= 0 ? (Object) value : new BigInteger(Long.toUnsignedString(value));
+    }
+
+    /** A sign, five bits of exponent and ten of fraction. */
+    private static float float16(short bits) {
+        int exponent = bits >> 10 & 0x1F;
+        int fraction = bits & 0x3FF;
+        float size = exponent == 0x1F
+                ? fraction == 0 ? Float.POSITIVE_INFINITY : Float.NaN
+                : Math.scalb((float) (exponent == 0 ? fraction : fraction | 0x400), Math.max(exponent, 1) - 25);
+        return bits < 0 && !Float.isNaN(size) ? -size : size;
     }
 
     /** Impala, Hive and Spark write timestamps as the nanosecond of the day and the Julian day. */
-    private static Instant int96(Binary value) {
-        ByteBuffer bytes = ByteBuffer.wrap(value.getBytes()).order(ByteOrder.LITTLE_ENDIAN);
+    static Instant int96(ByteBuffer bytes) {
         long nanos = bytes.getLong();
         // Spark's writer overflows near the year 290,000. The same overflow here restores the time that it was given.
         long micros = (bytes.getInt() - JULIAN_DAY_OF_1970) * MICROS_PER_DAY + nanos / 1000;
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).plusNanos(nanos % 1000);
-    }
-
-    private static long perSecond(TimeUnit unit) {
-        return switch (unit) {
-            case MILLIS -> StoredValues.MILLIS_PER_SECOND;
-            case MICROS -> StoredValues.MICROS_PER_SECOND;
-            case NANOS -> StoredValues.NANOS_PER_SECOND;
-        };
     }
 }

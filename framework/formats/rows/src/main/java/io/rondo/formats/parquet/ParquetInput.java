@@ -3,7 +3,7 @@ package io.rondo.formats.parquet;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
-import io.rondo.formats.file.SliceReader;
+import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 
@@ -19,8 +19,13 @@ public final class ParquetInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new ParquetRows<>(file, slice, columns, filter);
+    protected boolean readsBatches() {
+        return true;
+    }
+
+    @Override
+    protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
+        return new ParquetBatches(file, slice, columns, filter);
     }
 
     @Override

@@ -1,46 +1,34 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.formats.row.BadValue;
-import io.rondo.formats.row.ScalarType;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.apache.parquet.column.Dictionary;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
-import org.apache.parquet.schema.PrimitiveType;
 
 /**
- * Converts the values of a column to a Java type. An entry of a dictionary is converted once, when it is first used.
+ * Converts the values that the library finds within records, lists and maps. An entry of a dictionary is converted
+ * once, when it is first used.
  */
 final class ScalarConverter extends PrimitiveConverter {
-    private final PrimitiveType column;
-    private final UnaryOperator<Object> logical;
-    private final ScalarType type;
-    private final String path;
+    private final SchemaNode column;
+    private final Conversion conversion;
     private final Consumer<Object> target;
     private Dictionary dictionary;
     private Object[] entries;
 
-    ScalarConverter(PrimitiveType column, ScalarType type, String path, Consumer<Object> target) {
+    ScalarConverter(SchemaNode column, Conversion conversion, Consumer<Object> target) {
         this.column = column;
-        this.logical = LogicalValues.of(column);
-        this.type = type;
-        this.path = path;
+        this.conversion = conversion;
         this.target = target;
     }
 
-    private Object convert(Object stored) {
-        try {
-            return type.convert(logical.apply(stored));
-        } catch (BadValue e) {
-            throw e.in(path);
-        }
+    private Object convert(Binary stored) {
+        return conversion.value(Values.span(0, stored.length()), stored.getBytesUnsafe());
     }
 
-    /** Arrays can be changed, so rows must not share them. */
     @Override
     public boolean hasDictionarySupport() {
-        return column.getPrimitiveTypeName().javaType == Binary.class && type.kind() != ScalarType.Kind.BYTES;
+        return column.holdsBytes() && conversion.isWorthSharing();
     }
 
     @Override
@@ -64,26 +52,26 @@ final class ScalarConverter extends PrimitiveConverter {
 
     @Override
     public void addBoolean(boolean value) {
-        target.accept(convert(value));
+        addLong(value ? 1 : 0);
     }
 
     @Override
     public void addDouble(double value) {
-        target.accept(convert(value));
+        addLong(Double.doubleToRawLongBits(value));
     }
 
     @Override
     public void addFloat(float value) {
-        target.accept(convert(value));
+        addLong(Float.floatToRawIntBits(value));
     }
 
     @Override
     public void addInt(int value) {
-        target.accept(convert(value));
+        addLong(value);
     }
 
     @Override
     public void addLong(long value) {
-        target.accept(convert(value));
+        target.accept(conversion.value(value, null));
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class Where {
     /** The condition that all rows meet. */
-    public static final Where ALL = new Where("true", type -> RowFilter.allOf(List.of()));
+    public static final Where ALL = new Where("true", type -> RowFilter.ALL);
 
     private final String text;
     private final Function<RowType<?>, RowFilter> filter;

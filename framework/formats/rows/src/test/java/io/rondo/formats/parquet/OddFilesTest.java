@@ -12,7 +12,6 @@ import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.page.DataPageV1;
-import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,6 @@ class OddFilesTest {
         long julianMicros = StoredValues.micros(time) + 2_440_588 * day;
         ByteBuffer stored = ByteBuffer.allocate(12).order(ByteOrder.LITTLE_ENDIAN);
         stored.putLong(julianMicros % day * 1000).putInt((int) (julianMicros / day));
-        assertEquals(
-                time, LogicalValues.of(TIMES.getPrimitiveType()).apply(Binary.fromConstantByteArray(stored.array())));
+        assertEquals(time, LogicalValues.int96(stored.flip()));
     }
 }

@@ -2,15 +2,14 @@ package io.rondo.formats.parquet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import net.jpountz.lz4.LZ4Factory;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.format.CompressionCodec;
 import org.junit.jupiter.api.Test;
 
-class PageCodecTest {
+class CompressedPageTest {
     @Test
     void lz4IsReadInHadoopsFramesAndWithoutThem() throws IOException {
         String text = "to be or not ".repeat(9);
@@ -27,8 +26,8 @@ class PageCodecTest {
     }
 
     private static void assertReads(String text, byte[] page) throws IOException {
-        ByteArrayOutputStream read = new ByteArrayOutputStream();
-        new PageCodec(CompressionCodecName.LZ4).decompress(page, text.length()).writeAllTo(read);
-        assertEquals(text, read.toString(StandardCharsets.UTF_8));
+        byte[] read = new byte[text.length()];
+        new CompressedPage(CompressionCodec.LZ4, page, 0, page.length, read.length).decompress(read, 0);
+        assertEquals(text, new String(read, StandardCharsets.UTF_8));
     }
 }

@@ -1,0 +1,56 @@
+package io.rondo.formats.parquet;
+
+import static io.rondo.formats.parquet.ThriftReader.END;
+
+import io.rondo.formats.parquet.SchemaNode.Meaning;
+import java.io.IOException;
+import java.util.Arrays;
+import org.apache.parquet.CorruptStatistics;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/**
+ * What the footer says of a column's values in a row group.
+ *
+ * @param nulls -1 if unknown
+ * @param min as it is stored; null, like {@code max}, if it is unknown or cannot be trusted
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, byte[] max) {
+    static ChunkStatistics of(Footer footer, Footer.Chunk chunk, SchemaNode column) throws IOException {
+        long nulls = -1;
+        byte[] min = null;
+        byte[] max = null;
+        byte[] oldMin = null;
+        byte[] oldMax = null;
+        if (chunk.statisticsAt > 0) {
+            var in = new ThriftReader(footer.bytes, chunk.statisticsAt, footer.bytes.length);
+            for (int id = in.field(0); id != END; id = in.field(id)) {
+                switch (id) {
+                    case 1 -> oldMax = in.binary();
+                    case 2 -> oldMin = in.binary();
+                    case 3 -> nulls = in.number();
+                    case 5 -> max = in.binary();
+                    case 6 -> min = in.binary();
+                    default -> in.skip();
+                }
+            }
+        }
+        if (min != null && max != null) {
+            if (!footer.unknownOrders.get(column.leaf) || Arrays.equals(min, max)) {
+                return new ChunkStatistics(column, chunk.values, nulls, min, max);
+            }
+        } else if (oldMin != null && oldMax != null && areOldLimitsRight(footer, column, oldMin, oldMax)) {
+            return new ChunkStatistics(column, chunk.values, nulls, oldMin, oldMax);
+        }
+        return new ChunkStatistics(column, chunk.values, nulls, null, null);
+    }
+
+    /** The older fields take all numbers and bytes as signed, and some writers got bytes wrong (PARQUET-251). */
+    private static boolean areOldLimitsRight(Footer footer, SchemaNode column, byte[] min, byte[] max) {
+        if (column.holdsBytes()) {
+            return Arrays.equals(min, max)
+                    && !CorruptStatistics.shouldIgnoreStatistics(footer.createdBy, PrimitiveTypeName.BINARY);
+        }
+        return column.meaning != Meaning.UNSIGNED || Arrays.equals(min, max);
+    }
+}

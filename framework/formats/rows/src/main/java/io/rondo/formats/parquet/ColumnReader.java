@@ -1,0 +1,17 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.plan.batch.Column;
+
+/** Reads the values of one component from row groups. It touches the file only when rows are asked for. */
+interface ColumnReader {
+    /** Goes to the start of a row group. */
+    void open(Footer.RowGroup group);
+
+    /**
+     * Reads the first {@code count} of {@code rows}, one at least, which all lie after those that have been read.
+     *
+     * @param first the number in the row group of the batch's row 0
+     * @throws io.rondo.formats.file.BadRow when the target has the rows before the bad one
+     */
+    void read(long first, int[] rows, int count, Column target);
+}

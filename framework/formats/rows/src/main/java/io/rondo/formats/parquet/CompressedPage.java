@@ -1,0 +1,97 @@
+package io.rondo.formats.parquet;
+
+import com.github.luben.zstd.Zstd;
+import io.rondo.formats.row.BadValue;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.zip.GZIPInputStream;
+import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4SafeDecompressor;
+import org.apache.parquet.format.CompressionCodec;
+import org.xerial.snappy.Snappy;
+
+/**
+ * The compressed bytes of a page. The library's own codecs are Hadoop's.
+ *
+ * @param codec null if it is unknown
+ * @param length the number of bytes that the page's header promises
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLength, int length) {
+    private static final int GZIP_BUFFER = 1 << 14;
+
+    /** Refuses what shows without decompressing, so that no memory is taken for it. */
+    void check() throws IOException {
+        if (length == 0) {
+            return;
+        }
+        if (codec == null || codec == CompressionCodec.LZO || codec == CompressionCodec.BROTLI) {
+            throw new BadValue((codec == null ? "an unknown compression" : "the compression " + codec)
+                    + " cannot be read. Write the file with snappy, zstd, gzip or lz4");
+        } else if (codec == CompressionCodec.UNCOMPRESSED) {
+            requireLength(storedLength);
+        } else if (codec == CompressionCodec.SNAPPY) {
+            requireLength(Snappy.uncompressedLength(bytes, at, storedLength));
+        }
+    }
+
+    /** Call {@link #check} first: Snappy writes as many bytes as its data say, wherever the target ends. */
+    void decompress(byte[] target, int to) throws IOException {
+        if (length == 0) {
+            return;
+        }
+        switch (codec) {
+            case UNCOMPRESSED -> System.arraycopy(bytes, at, target, to, length);
+            case SNAPPY -> requireLength(Snappy.uncompress(bytes, at, storedLength, target, to));
+            case ZSTD -> requireLength(Zstd.decompressByteArray(target, to, length, bytes, at, storedLength));
+            case LZ4, LZ4_RAW ->
+                requireLength(
+                        codec == CompressionCodec.LZ4 && hasHadoopsFrames()
+                                ? unframe(target, to)
+                                : lz4().decompress(bytes, at, storedLength, target, to, length));
+            case GZIP -> {
+                try (InputStream in =
+                        new GZIPInputStream(new ByteArrayInputStream(bytes, at, storedLength), GZIP_BUFFER)) {
+                    requireLength(in.readNBytes(target, to, length) + (in.read() < 0 ? 0L : 1L));
+                }
+            }
+            default -> throw new IllegalStateException(codec + " has not been checked");
+        }
+    }
+
+    private void requireLength(long actual) throws IOException {
+        if (actual != length) {
+            throw new IOException("its length is not that in its header");
+        }
+    }
+
+    private static LZ4SafeDecompressor lz4() {
+        return LZ4Factory.safeInstance().safeDecompressor();
+    }
+
+    /**
+     * Old versions of Arrow wrote plain blocks under the same name. Those begin with literals, which read as a length
+     * of 256 MiB or more.
+     */
+    private boolean hasHadoopsFrames() {
+        return storedLength > 2 * Integer.BYTES
+                && Integer.toUnsignedLong(ByteBuffer.wrap(bytes).getInt(at)) <= length;
+    }
+
+    /** A frame has its decompressed length, and then blocks with their compressed ones. */
+    private int unframe(byte[] target, int to) {
+        ByteBuffer in = ByteBuffer.wrap(bytes, at, storedLength);
+        int done = 0;
+        while (done < length) {
+            for (int end = done + in.getInt(); done < end; ) {
+                int block = in.getInt();
+                int start = in.position();
+                in.position(start + block);
+                done += lz4().decompress(bytes, start, block, target, to + done, end - done);
+            }
+        }
+        return done;
+    }
+}

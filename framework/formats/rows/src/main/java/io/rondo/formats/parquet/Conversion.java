@@ -1,0 +1,175 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.formats.file.BadRow;
+import io.rondo.formats.parquet.SchemaNode.Meaning;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.ScalarType.Kind;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytes.Utf8;
+import org.apache.parquet.format.Type;
+
+/**
+ * Converts the raw values of a column to a Java type. {@link #value} says what comes out; the common pairs of types
+ * have loops of their own that give the same.
+ */
+final class Conversion {
+    /** A double holds these powers of ten exactly, and whole numbers below the limit, so their quotient rounds once. */
+    private static final int MAX_EXACT_SCALE = 22;
+
+    private static final long EXACT_LIMIT = 1L << 52;
+
+    private enum Shortcut {
+        /** The raw value is the column's number. */
+        SAME,
+        /** It is, if it lies between {@code min} and {@code max}. */
+        IN_RANGE,
+        /** It is a double after dividing by {@code divisor}, if it lies between them. */
+        QUOTIENT,
+        WIDER_FLOAT,
+        STRING,
+        DATE,
+        NONE
+    }
+
+    private final SchemaNode column;
+    private final ScalarType type;
+    private final String path;
+    private final Shortcut shortcut;
+    private final long min;
+    private final long max;
+    private final double divisor;
+
+    /** @param path names the column in messages */
+    Conversion(SchemaNode column, ScalarType type, String path) {
+        try {
+            LogicalValues.check(column);
+        } catch (BadValue e) {
+            throw e.in(path);
+        }
+        this.column = column;
+        this.type = type;
+        this.path = path;
+        shortcut = shortcut(column, type.kind());
+        max = switch (type.kind()) {
+            case BYTE -> Byte.MAX_VALUE;
+            case SHORT -> Short.MAX_VALUE;
+            case INT -> Integer.MAX_VALUE;
+            case DOUBLE -> EXACT_LIMIT - 2;
+            default -> Long.MAX_VALUE;
+        };
+        min = column.meaning == Meaning.UNSIGNED ? 0 : -max - 1;
+        divisor = column.meaning == Meaning.DECIMAL ? Math.pow(10, column.scale) : 1;
+    }
+
+    private static Shortcut shortcut(SchemaNode column, Kind kind) {
+        Type physical = column.physical;
+        boolean asStored = column.meaning == Meaning.AS_STORED;
+        boolean digits = physical == Type.INT32 || physical == Type.INT64;
+        boolean whole = digits && (asStored || column.meaning == Meaning.UNSIGNED);
+        return switch (kind) {
+            case BOOLEAN -> physical == Type.BOOLEAN ? Shortcut.SAME : Shortcut.NONE;
+            case BYTE, SHORT, INT, LONG -> {
+                boolean fits = asStored && (kind == Kind.LONG || kind == Kind.INT && physical == Type.INT32);
+                yield !whole ? Shortcut.NONE : fits ? Shortcut.SAME : Shortcut.IN_RANGE;
+            }
+            case FLOAT -> physical == Type.FLOAT ? Shortcut.SAME : Shortcut.NONE;
+            case DOUBLE -> {
+                if (physical == Type.DOUBLE || physical == Type.FLOAT) {
+                    yield physical == Type.DOUBLE ? Shortcut.SAME : Shortcut.WIDER_FLOAT;
+                }
+                boolean exact =
+                        column.meaning == Meaning.DECIMAL && column.scale >= 0 && column.scale <= MAX_EXACT_SCALE;
+                yield whole || digits && exact ? Shortcut.QUOTIENT : Shortcut.NONE;
+            }
+            case STRING -> asStored && column.holdsBytes() && physical != Type.INT96 ? Shortcut.STRING : Shortcut.NONE;
+            case DATE -> column.meaning == Meaning.DATE ? Shortcut.DATE : Shortcut.NONE;
+            default -> Shortcut.NONE;
+        };
+    }
+
+    /** Whether it pays to keep the results for a dictionary's entries. Arrays can be changed, so rows must not share them. */
+    boolean isWorthSharing() {
+        return type.kind() != Kind.BYTES && (shortcut == Shortcut.NONE || !Column.holdsNumbers(type.javaClass()));
+    }
+
+    /** @param raw as {@link Values} decodes it, with its {@code bytes} */
+    Object value(long raw, byte[] bytes) {
+        if (shortcut == Shortcut.STRING) {
+            return Utf8.decode(bytes, Values.start(raw), Values.length(raw));
+        }
+        try {
+            return type.convert(LogicalValues.of(column, raw, bytes));
+        } catch (BadValue e) {
+            throw e.in(path);
+        }
+    }
+
+    /**
+     * Converts the rows from {@code from} up to {@code to}.
+     *
+     * @param raw the target's own numbers, if it has any
+     */
+    void convert(long[] raw, byte[] bytes, int[] rows, int from, int to, Column target) {
+        switch (shortcut) {
+            case SAME -> {}
+            case IN_RANGE -> checkRange(raw, rows, from, to, target);
+            case QUOTIENT -> divide(raw, rows, from, to, target);
+            case WIDER_FLOAT -> widen(raw, rows, from, to);
+            case STRING -> strings(raw, bytes, rows, from, to, target.objects);
+            case DATE -> dates(raw, rows, from, to, target.objects);
+            case NONE -> {
+                for (int i = from; i < to; i++) {
+                    set(target, rows[i], raw[rows[i]], bytes);
+                }
+            }
+        }
+    }
+
+    private void set(Column target, int row, long raw, byte[] bytes) {
+        try {
+            target.set(row, value(raw, bytes));
+        } catch (RuntimeException e) {
+            throw new BadRow(row, e);
+        }
+    }
+
+    private void checkRange(long[] raw, int[] rows, int from, int to, Column target) {
+        for (int i = from; i < to; i++) {
+            long number = raw[rows[i]];
+            if (number < min || number > max) {
+                set(target, rows[i], number, null);
+            }
+        }
+    }
+
+    private void divide(long[] raw, int[] rows, int from, int to, Column target) {
+        for (int i = from; i < to; i++) {
+            long number = raw[rows[i]];
+            if (number < min || number > max) {
+                set(target, rows[i], number, null);
+            } else {
+                raw[rows[i]] = Double.doubleToRawLongBits((double) number / divisor);
+            }
+        }
+    }
+
+    private static void widen(long[] raw, int[] rows, int from, int to) {
+        for (int i = from; i < to; i++) {
+            raw[rows[i]] = Double.doubleToRawLongBits(Float.intBitsToFloat((int) raw[rows[i]]));
+        }
+    }
+
+    private static void strings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {
+        for (int i = from; i < to; i++) {
+            long span = raw[rows[i]];
+            out[rows[i]] = Utf8.decode(bytes, Values.start(span), Values.length(span));
+        }
+    }
+
+    private static void dates(long[] raw, int[] rows, int from, int to, Object[] out) {
+        for (int i = from; i < to; i++) {
+            out[rows[i]] = LogicalValues.date((int) raw[rows[i]]);
+        }
+    }
+}

@@ -1,0 +1,292 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.BadRow;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytes.ByteScan;
+import java.io.IOException;
+import java.util.Arrays;
+import org.apache.parquet.format.Encoding;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.PageType;
+import org.apache.parquet.format.Type;
+
+/**
+ * Reads a column with one value or null in each row. For the rows of a batch that lie in one page, the definition
+ * levels say which values they have, {@link Values} decodes those, and a {@link Conversion} or the {@link Dictionary}
+ * makes the component's values of them.
+ */
+final class FlatColumn implements ColumnReader {
+    private final SchemaNode column;
+    private final Conversion conversion;
+    private final Pages pages;
+    private byte[] page = {};
+    private byte[] dictionaryPage = {};
+    private Dictionary dictionary;
+
+    /** The current page has the row group's rows from {@code pageStart} up to {@code pageEnd}. */
+    private long pageStart;
+
+    private long pageEnd;
+    private Values values;
+
+    /** Whether {@link #values} gives indexes, for the dictionary's objects. */
+    private boolean sharing;
+
+    /** 1 for a row of the page that has a value, and 0 for a null. Null if all have one. */
+    private RunValues levels;
+
+    /** The levels of the page's first {@code levelsRead} rows have been read, and had {@code valuesPassed} ones. */
+    private int levelsRead;
+
+    private int valuesPassed;
+
+    /** The raw values for a column of objects, and the shared objects for a column of numbers. */
+    private long[] spareNumbers;
+
+    private Object[] spareObjects;
+    private Gaps gaps;
+
+    FlatColumn(InputFile file, SchemaNode column, Conversion conversion) {
+        this.column = column;
+        this.conversion = conversion;
+        pages = new Pages(file);
+    }
+
+    @Override
+    public void open(Footer.RowGroup group) {
+        pages.open(group.chunks()[column.leaf]);
+        dictionary = null;
+        pageEnd = 0;
+    }
+
+    @Override
+    public void read(long first, int[] rows, int count, Column target) {
+        target.nulls = null;
+        int from = 0;
+        try {
+            while (from < count) {
+                if (first + rows[from] >= pageEnd) {
+                    loadPageOf(first + rows[from]);
+                }
+                int to = count;
+                if (first + rows[count - 1] >= pageEnd) {
+                    int found = Arrays.binarySearch(rows, from, count, (int) (pageEnd - first));
+                    to = found < 0 ? -found - 1 : found;
+                }
+                readInPage(rows, from, to, (int) (first - pageStart), target);
+                from = to;
+            }
+        } catch (BadRow e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            throw new BadRow(rows[from], Pages.damaged(e, column.name));
+        }
+    }
+
+    /** @param shift what is added to a row of the batch to get that of the page */
+    private void readInPage(int[] rows, int from, int to, int shift, Column target) throws IOException {
+        if (target.numbers == null && spareNumbers == null) {
+            spareNumbers = new long[Column.BATCH_ROWS];
+        }
+        long[] raw = target.numbers != null ? target.numbers : spareNumbers;
+        int valueShift = shift;
+        if (levels != null) {
+            int start = rows[from] + shift;
+            int end = rows[to - 1] + shift + 1;
+            valuesPassed += levels.countOnes(levelsRead, start);
+            levelsRead = end;
+            if (!levels.isRunOfOnes(start, end)) {
+                gaps = gaps != null ? gaps : new Gaps();
+                int present = gaps.read(rows, from, to, shift, raw, target);
+                convert(raw, gaps.rowsWithValues, 0, present, target);
+                return;
+            }
+            valueShift = valuesPassed - rows[from];
+            valuesPassed += end - start;
+        }
+        values.read(rows, from, to, valueShift, raw);
+        convert(raw, rows, from, to, target);
+    }
+
+    private void convert(long[] raw, int[] rows, int from, int to, Column target) {
+        if (from == to) {
+            return;
+        } else if (!sharing) {
+            conversion.convert(raw, values.bytes, rows, from, to, target);
+        } else if (target.objects != null) {
+            dictionary.share(conversion, raw, rows, from, to, target.objects);
+        } else {
+            unboxShared(raw, rows, from, to);
+        }
+    }
+
+    private void unboxShared(long[] numbers, int[] rows, int from, int to) {
+        spareObjects = spareObjects != null ? spareObjects : new Object[Column.BATCH_ROWS];
+        BadRow bad = null;
+        try {
+            dictionary.share(conversion, numbers, rows, from, to, spareObjects);
+        } catch (BadRow e) {
+            bad = e;
+        }
+        for (int i = from; i < to && (bad == null || rows[i] < bad.row()); i++) {
+            numbers[rows[i]] = Column.number(spareObjects[rows[i]]);
+        }
+        if (bad != null) {
+            throw bad;
+        }
+    }
+
+    private void loadPageOf(long row) throws IOException {
+        while (row >= pageEnd) {
+            if (!pages.next()) {
+                throw Values.tooFew();
+            } else if (pages.type == PageType.DICTIONARY_PAGE) {
+                dictionary = new Dictionary(column, pages, dictionaryPage);
+                dictionaryPage = dictionary.bytes;
+            } else {
+                pageStart = pageEnd;
+                pageEnd += pages.values;
+            }
+        }
+        page = pages.body(page);
+        int at = openLevels();
+        if (levels != null && levels.isRunOfOnes(0, pages.values)) {
+            levels = null;
+        }
+        levelsRead = 0;
+        valuesPassed = 0;
+        sharing = false;
+        values =
+                at == pages.length && levels != null ? RunValues.packed(page, at, at, 1) : openValues(at, pages.length);
+    }
+
+    /** Returns where the values begin. */
+    @SuppressWarnings("deprecation") // old files have BIT_PACKED
+    private int openLevels() throws IOException {
+        boolean optional = column.repetition == FieldRepetitionType.OPTIONAL;
+        if (!optional || pages.type == PageType.DATA_PAGE_V2) {
+            int end = pages.repetitionBytes + pages.definitionBytes;
+            levels = optional ? new RunValues(page, pages.repetitionBytes, end, 1) : null;
+            return end;
+        } else if (pages.definitionEncoding == Encoding.RLE) {
+            int end = endOfCounted(0);
+            levels = new RunValues(page, Integer.BYTES, end, 1);
+            return end;
+        } else if (pages.definitionEncoding == Encoding.BIT_PACKED) {
+            int end = (int) Math.min(pages.length, (pages.values + 7L) / Byte.SIZE);
+            for (int i = 0; i < end; i++) { // it has the highest bit first
+                page[i] = (byte) (Integer.reverse(page[i]) >>> Integer.SIZE - Byte.SIZE);
+            }
+            levels = RunValues.packed(page, 0, end, 1);
+            return end;
+        }
+        throw new IOException("its levels have the encoding " + pages.definitionEncoding);
+    }
+
+    /** The end of bytes that come after their number. */
+    private int endOfCounted(int at) throws IOException {
+        int length = (int) ByteScan.word(page, at);
+        if (length < 0 || length > pages.length - at - Integer.BYTES) {
+            throw Values.tooFew();
+        }
+        return at + Integer.BYTES + length;
+    }
+
+    @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
+    private Values openValues(int at, int end) throws IOException {
+        Type physical = column.physical;
+        Encoding encoding = pages.encoding;
+        if (encoding == Encoding.PLAIN) {
+            return PlainValues.of(column, page, at, end);
+        } else if (encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY) {
+            if (dictionary == null) {
+                throw new IOException("its dictionary is missing");
+            }
+            RunValues indexes = new RunValues(page, at + 1, end, page[at]);
+            sharing = conversion.isWorthSharing();
+            return sharing ? indexes : dictionary.entries(indexes);
+        } else if (encoding == Encoding.RLE && physical == Type.BOOLEAN) {
+            return new RunValues(page, at + Integer.BYTES, endOfCounted(at), 1);
+        } else if (encoding == Encoding.DELTA_BINARY_PACKED && (physical == Type.INT32 || physical == Type.INT64)) {
+            return new DeltaValues(page, at, end, column.width() * Byte.SIZE);
+        } else if (encoding == Encoding.DELTA_LENGTH_BYTE_ARRAY && column.holdsBytes()) {
+            return new DeltaValues.Lengths(page, at, end);
+        } else if (encoding == Encoding.DELTA_BYTE_ARRAY && column.holdsBytes()) {
+            return new DeltaValues.Prefixes(page, at, end);
+        } else if (encoding == Encoding.BYTE_STREAM_SPLIT) {
+            return PlainValues.ofStreams(column, page, at, end);
+        }
+        throw new IOException(physical + " cannot have the encoding " + encoding);
+    }
+
+    /** Reads rows among which there may be nulls, for which a page has no values. */
+    private final class Gaps {
+        final int[] rowsWithValues = new int[Column.BATCH_ROWS];
+
+        /** By row: its level, and how many values lie between the first row and it. */
+        private final long[] defined = new long[Column.BATCH_ROWS];
+
+        private final int[] ranks = new int[Column.BATCH_ROWS];
+        private final int[] picks = new int[Column.BATCH_ROWS];
+        private final long[] picked = new long[Column.BATCH_ROWS];
+        private final boolean[] nulls = new boolean[Column.BATCH_ROWS];
+
+        /** Marks the nulls, puts the other rows' values into {@code raw}, and returns how many these are. */
+        int read(int[] rows, int from, int to, int shift, long[] raw, Column target) throws IOException {
+            int first = rows[from];
+            int end = rows[to - 1] + 1;
+            levels.range(first + shift, end - first, defined, first);
+            int spanned = rank(first, end);
+            int present = choose(rows, from, to);
+            if (present > 0) {
+                values.read(picks, 0, present, valuesPassed, picked);
+                spread(present, raw);
+            }
+            valuesPassed += spanned;
+            if (target.objects != null) {
+                Arrays.fill(target.objects, first, end, null);
+            } else if (present < to - from) {
+                if (target.nulls == null) {
+                    Arrays.fill(nulls, false);
+                    target.nulls = nulls;
+                }
+                markNulls(first, end);
+            }
+            return present;
+        }
+
+        private int rank(int first, int end) {
+            int rank = 0;
+            for (int row = first; row < end; row++) {
+                ranks[row] = rank;
+                rank += (int) defined[row];
+            }
+            return rank;
+        }
+
+        /** Each row is written, and stays if it has a value. A branch would often be mispredicted. */
+        private int choose(int[] rows, int from, int to) {
+            int present = 0;
+            for (int i = from; i < to; i++) {
+                int row = rows[i];
+                rowsWithValues[present] = row;
+                picks[present] = ranks[row];
+                present += (int) defined[row];
+            }
+            return present;
+        }
+
+        private void spread(int present, long[] raw) {
+            for (int i = 0; i < present; i++) {
+                raw[rowsWithValues[i]] = picked[picks[i]];
+            }
+        }
+
+        private void markNulls(int first, int end) {
+            for (int row = first; row < end; row++) {
+                nulls[row] = defined[row] == 0;
+            }
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.rondo.formats.parquet;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.parquet.Footer.RowGroup;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.plan.batch.Column;
+import java.io.IOException;
+import java.util.BitSet;
+import org.apache.parquet.CorruptDeltaByteArrays;
+import org.apache.parquet.column.Encoding;
+
+/**
+ * Reads the row groups whose middle lies in a slice, as Hadoop and Spark do. A key is the row's number in the file,
+ * from 0.
+ */
+final class ParquetBatches implements SliceBatches {
+    /** Long rows come in smaller batches, of about so many bytes. */
+    private static final long BATCH_BYTES = 4 << 20;
+
+    private static final int[] ALL_ROWS = new int[Column.BATCH_ROWS];
+
+    static {
+        for (int row = 0; row < ALL_ROWS.length; row++) {
+            ALL_ROWS[row] = row;
+        }
+    }
+
+    private final InputFile file;
+    private final FileSlice slice;
+    private final RowType<?> type;
+    private final RowFilter filter;
+    private final Footer footer;
+
+    /** By field; null if the file has no such column. */
+    private final SchemaNode[] stored;
+
+    private final ColumnReader[] readers;
+
+    /** By field; null unless it is selected or tested. */
+    private final Column[] columns;
+
+    /** The fields that the filter has had decoded for the whole batch. */
+    private final BitSet tested;
+
+    private int nextGroup;
+    private RowGroup group;
+    private int batchRows;
+
+    /** Numbers of rows in the file. */
+    private long groupStart;
+
+    private long groupEnd;
+    private long batchStart;
+    private long batchEnd;
+
+    /** Why the row at {@code batchEnd} could not be tested. */
+    private Throwable failure;
+
+    ParquetBatches(InputFile file, FileSlice slice, RowType<?> type, RowFilter filter) throws IOException {
+        this.file = file;
+        this.slice = slice;
+        this.type = type;
+        this.filter = filter;
+        tested = filter.fields();
+        footer = Footer.of(file, slice.length() < slice.fileLength());
+        int[] positions = type.positionsIn(footer.schema.childNames());
+        stored = new SchemaNode[positions.length];
+        readers = new ColumnReader[positions.length];
+        columns = new Column[positions.length];
+        for (int field = 0; field < positions.length; field++) {
+            if (positions[field] < 0) {
+                var unused = type.absent(field); // refuses a default that does not fit
+            } else {
+                stored[field] = footer.schema.children.get(positions[field]);
+                readers[field] = reader(stored[field], type.fields().get(field).type());
+            }
+        }
+    }
+
+    private ColumnReader reader(SchemaNode column, ColumnType wanted) {
+        if (column.isColumn() && !column.isRepeated() && wanted instanceof ScalarType scalar && !pagesDepend(column)) {
+            return new FlatColumn(file, column, new Conversion(column, scalar, column.name));
+        }
+        return AssembledColumn.of(file, footer, column, wanted);
+    }
+
+    /** Old writers let a page's first value share bytes with the page before it (PARQUET-246). The library knows which. */
+    private boolean pagesDepend(SchemaNode column) {
+        for (RowGroup each : footer.groups) {
+            if (each.rows() > 0 && each.chunks()[column.leaf].hasPrefixes) {
+                return CorruptDeltaByteArrays.requiresSequentialReads(footer.createdBy, Encoding.DELTA_BYTE_ARRAY);
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void select(BitSet fields) {
+        for (int field = 0; field < columns.length; field++) {
+            if (!fields.get(field) && !tested.get(field)) {
+                readers[field] = null;
+                continue;
+            }
+            columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS);
+            for (int row = 0; stored[field] == null && row < Column.BATCH_ROWS; row++) {
+                columns[field].set(row, type.absent(field));
+            }
+        }
+    }
+
+    @Override
+    public int nextBatch(int[] rows) throws IOException {
+        batchStart = batchEnd;
+        if (failure != null) {
+            throw new BadRow(0, failure);
+        } else if (batchStart == groupEnd && !nextGroup()) {
+            return -1;
+        }
+        int count = (int) Math.min(batchRows, groupEnd - batchStart);
+        System.arraycopy(ALL_ROWS, 0, rows, 0, count);
+        for (int field = tested.nextSetBit(0); field >= 0; field = tested.nextSetBit(field + 1)) {
+            try {
+                read(field, rows, count);
+            } catch (BadRow e) {
+                count = e.row();
+                failure = e.getCause();
+            }
+        }
+        batchEnd = batchStart + count;
+        return tested.isEmpty() ? count : filter.rows().keep(columns, rows, count);
+    }
+
+    private boolean nextGroup() throws IOException {
+        while (nextGroup < footer.groups.size()) {
+            RowGroup next = footer.groups.get(nextGroup++);
+            batchStart = groupEnd;
+            groupEnd += next.rows();
+            if (next.rows() > 0
+                    && isInSlice(next)
+                    && (tested.isEmpty() || filter.group().test(statistics(next)))) {
+                open(next);
+                return true;
+            }
+        }
+        batchStart = groupEnd;
+        batchEnd = groupEnd;
+        return false;
+    }
+
+    private boolean isInSlice(RowGroup next) {
+        long middle = next.start() + next.bytes() / 2;
+        if (middle < 0 || middle >= file.length()) {
+            throw new BadValue("it is damaged: a row group lies outside of the file");
+        }
+        return middle >= slice.start() && middle - slice.start() < slice.length();
+    }
+
+    private ChunkStatistics[] statistics(RowGroup next) throws IOException {
+        ChunkStatistics[] statistics = new ChunkStatistics[stored.length];
+        for (int field = tested.nextSetBit(0); field >= 0; field = tested.nextSetBit(field + 1)) {
+            SchemaNode column = stored[field];
+            if (column != null && column.isColumn() && !column.isRepeated()) {
+                statistics[field] = ChunkStatistics.of(footer, next.chunks()[column.leaf], column);
+            }
+        }
+        return statistics;
+    }
+
+    private void open(RowGroup next) {
+        group = next;
+        groupStart = batchStart;
+        long bytes = 0;
+        for (int field = 0; field < readers.length; field++) {
+            if (readers[field] != null) {
+                readers[field].open(next);
+                bytes += uncompressedBytes(stored[field]);
+            }
+        }
+        long rowBytes = Math.max(1, bytes / next.rows());
+        batchRows = (int) Math.max(1, Math.min(Column.BATCH_ROWS, BATCH_BYTES / rowBytes));
+    }
+
+    private long uncompressedBytes(SchemaNode node) {
+        long bytes = node.isColumn() ? group.chunks()[node.leaf].uncompressedBytes : 0;
+        for (SchemaNode child : node.children) {
+            bytes += uncompressedBytes(child);
+        }
+        return bytes;
+    }
+
+    @Override
+    public void decode(int field, int[] rows, int count) {
+        if (!tested.get(field)) {
+            read(field, rows, count);
+        }
+    }
+
+    private void read(int field, int[] rows, int count) {
+        if (count > 0 && stored[field] != null) {
+            readers[field].read(batchStart - groupStart, rows, count, columns[field]);
+        }
+    }
+
+    @Override
+    public Column column(int field) {
+        return columns[field];
+    }
+
+    @Override
+    public long key(int row) {
+        return batchStart + row;
+    }
+
+    /** A row has no one place in the file, so progress is estimated from its share of the row group. */
+    @Override
+    public long offset(int row) {
+        long estimate =
+                group.start() + (long) ((double) group.bytes() * (key(row) - groupStart) / (double) group.rows());
+        return Math.max(slice.start(), Math.min(estimate, slice.start() + slice.length()));
+    }
+
+    @Override
+    public String place(int row) {
+        return "row " + (key(row) + 1);
+    }
+
+    @Override
+    public void close() {}
+}

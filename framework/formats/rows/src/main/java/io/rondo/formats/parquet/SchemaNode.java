@@ -1,0 +1,192 @@
+package io.rondo.formats.parquet;
+
+import static io.rondo.formats.parquet.ThriftReader.END;
+
+import io.rondo.formats.row.StoredValues;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.Type;
+
+/** A column or a group of columns in a file's schema. It does not change once it has been read. */
+final class SchemaNode {
+    private static final int INT96_BYTES = 12;
+
+    /** What the logical type, or the older converted type, says. Text and unknown types are taken as stored. */
+    enum Meaning {
+        AS_STORED,
+        LIST,
+        MAP,
+        DECIMAL,
+        DATE,
+        TIME,
+        TIMESTAMP,
+        UNSIGNED,
+        UUID,
+        FLOAT16
+    }
+
+    final List<SchemaNode> children = new ArrayList<>();
+    String name;
+    FieldRepetitionType repetition;
+
+    /** Null for a group. */
+    Type physical;
+
+    Meaning meaning = Meaning.AS_STORED;
+
+    /** The digits of a decimal after its point. */
+    int scale;
+
+    /** The ticks of a time or timestamp in a second. */
+    long perSecond;
+
+    boolean utc = true;
+
+    /** The place of a column's chunk in each row group. */
+    int leaf;
+
+    /** Whether it or a group around it is repeated. */
+    boolean inList;
+
+    private int fixedLength;
+
+    private SchemaNode() {}
+
+    /** Reads a node and those below it, which follow it depth first, and adds the columns to {@code leaves}. */
+    static SchemaNode read(ThriftReader in, SchemaNode parent, List<SchemaNode> leaves) throws IOException {
+        SchemaNode node = new SchemaNode();
+        int children = node.readElement(in);
+        if (node.name == null || parent != null && node.repetition == null) {
+            throw new IOException("a column has no name or no repetition");
+        }
+        node.inList = parent != null && (parent.inList || node.isRepeated());
+        if (parent != null && node.isColumn()) {
+            node.leaf = leaves.size();
+            leaves.add(node);
+        } else {
+            for (int i = 0; i < children; i++) {
+                node.children.add(read(in, node, leaves));
+            }
+        }
+        return node;
+    }
+
+    /** Reads a SchemaElement of parquet.thrift, and returns the number of its children. */
+    private int readElement(ThriftReader in) throws IOException {
+        int count = 0;
+        for (int id = in.field(0); id != END; id = in.field(id)) {
+            switch (id) {
+                case 1 -> physical = Type.findByValue(in.integer());
+                case 2 -> fixedLength = in.integer();
+                case 3 -> repetition = FieldRepetitionType.findByValue(in.integer());
+                case 4 -> name = in.string();
+                case 5 -> count = in.integer();
+                case 6 -> setConvertedType(ConvertedType.findByValue(in.integer()));
+                case 7 -> scale = in.integer();
+                case 10 -> readLogicalType(in); // it comes later, and so has the last word
+                default -> in.skip();
+            }
+        }
+        return count;
+    }
+
+    private void setConvertedType(ConvertedType converted) {
+        if (converted == null) {
+            return;
+        }
+        meaning = switch (converted) {
+            case LIST -> Meaning.LIST;
+            case MAP, MAP_KEY_VALUE -> Meaning.MAP;
+            case DECIMAL -> Meaning.DECIMAL;
+            case DATE -> Meaning.DATE;
+            case TIME_MILLIS, TIME_MICROS -> Meaning.TIME;
+            case TIMESTAMP_MILLIS, TIMESTAMP_MICROS -> Meaning.TIMESTAMP;
+            case UINT_8, UINT_16, UINT_32, UINT_64 -> Meaning.UNSIGNED;
+            default -> Meaning.AS_STORED;
+        };
+        perSecond = converted == ConvertedType.TIME_MILLIS || converted == ConvertedType.TIMESTAMP_MILLIS
+                ? StoredValues.MILLIS_PER_SECOND
+                : StoredValues.MICROS_PER_SECOND;
+    }
+
+    private void readLogicalType(ThriftReader in) throws IOException {
+        for (int id = in.field(0); id != END; id = in.field(id)) {
+            Meaning logical =
+                    switch (id) {
+                        case 2 -> Meaning.MAP;
+                        case 3 -> Meaning.LIST;
+                        case 5 -> Meaning.DECIMAL;
+                        case 6 -> Meaning.DATE;
+                        case 7 -> Meaning.TIME;
+                        case 8 -> Meaning.TIMESTAMP;
+                        case 10 -> Meaning.UNSIGNED; // an integer, until its parameters say that it has a sign
+                        case 14 -> Meaning.UUID;
+                        case 15 -> Meaning.FLOAT16;
+                        default -> null;
+                    };
+            if (logical == null) {
+                in.skip();
+            } else {
+                meaning = logical;
+                readParameters(in);
+            }
+        }
+    }
+
+    private void readParameters(ThriftReader in) throws IOException {
+        boolean time = meaning == Meaning.TIME || meaning == Meaning.TIMESTAMP;
+        for (int id = in.field(0); id != END; id = in.field(id)) {
+            if (id == 1 && meaning == Meaning.DECIMAL) {
+                scale = in.integer();
+            } else if (id == 1 && time) {
+                utc = in.bool();
+            } else if (id == 2 && time) {
+                perSecond = switch (in.choice()) {
+                    case 1 -> StoredValues.MILLIS_PER_SECOND;
+                    case 2 -> StoredValues.MICROS_PER_SECOND;
+                    case 3 -> StoredValues.NANOS_PER_SECOND;
+                    default -> throw new IOException("a time has an unknown unit");
+                };
+            } else if (id == 2 && meaning == Meaning.UNSIGNED && in.bool()) {
+                meaning = Meaning.AS_STORED;
+            } else {
+                in.skip();
+            }
+        }
+    }
+
+    boolean isColumn() {
+        return physical != null;
+    }
+
+    boolean isRepeated() {
+        return repetition == FieldRepetitionType.REPEATED;
+    }
+
+    /** Whether the values are stored as bytes, and not as numbers. */
+    boolean holdsBytes() {
+        return physical == Type.BYTE_ARRAY || physical == Type.FIXED_LEN_BYTE_ARRAY || physical == Type.INT96;
+    }
+
+    /** The bytes of each value; 0 for booleans and for values of any length. */
+    int width() {
+        return switch (physical) {
+            case BOOLEAN, BYTE_ARRAY -> 0;
+            case INT32, FLOAT -> Integer.BYTES;
+            case INT64, DOUBLE -> Long.BYTES;
+            case INT96 -> INT96_BYTES;
+            case FIXED_LEN_BYTE_ARRAY -> fixedLength;
+        };
+    }
+
+    List<String> childNames() {
+        List<String> names = new ArrayList<>();
+        for (SchemaNode child : children) {
+            names.add(child.name);
+        }
+        return names;
+    }
+}
