@@ -88,8 +88,13 @@ public final class NeededComponents {
             return or(readBy(filter.test(), 0, type), passedOn(step, type));
         } else if (form instanceof Form.KeyBy keyBy) {
             return or(readBy(keyBy.function(), 0, type), passedOn(step, type));
-        } else if (form instanceof Form.Start start) {
-            return readBy(start.aggregation().start(), 0, type);
+        } else if (form instanceof Form.Start start
+                && start.aggregation().readers().isPresent()) {
+            BitSet read = new BitSet();
+            for (Object reader : start.aggregation().readers().get()) {
+                read.or(readBy(reader, 0, type));
+            }
+            return read;
         } else if (form instanceof Form.Opaque opaque && opaque.mapperClass().isPresent()) {
             return readBy(opaque.mapperClass().get(), 1, type);
         }

@@ -2,6 +2,7 @@ package io.rondo.plan.usage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.Aggregates;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
@@ -107,6 +108,12 @@ class NeededComponentsTest {
     @Test
     void aggregatesNeedWhatTheirFunctionsRead() {
         assertEquals("c", needed(lines -> lines.groupBy(Line::c).count()));
+        assertEquals(
+                "bcd",
+                needed(lines -> lines.groupBy(Line::c)
+                        .aggregate(Aggregates.max(Line::b), Aggregates.min(Line::d), (b, d) -> b + d)));
+        assertEquals("b", needed(lines -> lines.aggregate(Aggregates.mean(line -> 2 * line.b()))));
+        assertEquals(ALL, needed(lines -> lines.aggregate(Aggregates.countDistinct(line -> line))));
     }
 
     @Test
@@ -123,6 +130,16 @@ class NeededComponentsTest {
                 sides((left, right) -> left.fullJoin(right, (one, other) -> one == null ? other : one)
                         .map(Line::c)));
         assertEquals(List.of(ALL, ALL), sides((left, right) -> left.cogroup(right, (ones, others) -> 1)));
+    }
+
+    @Test
+    void semiAndAntiJoinsNeedOnlyTheKeysOfTheOtherSide() {
+        assertEquals(
+                "abd",
+                needed(lines ->
+                        lines.semiJoin(lines, Line::a, line -> (long) line.d()).map(Line::b)));
+        assertEquals(
+                "ace", needed(lines -> lines.antiJoin(lines, Line::c, Line::e).map(Line::a)));
     }
 
     @Test
