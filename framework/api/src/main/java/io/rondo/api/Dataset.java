@@ -10,8 +10,13 @@ import java.util.List;
  * that leads to no {@link #write} is refused when the program has returned.
  *
  * <p>Any number of steps may start from one dataset, and its records are still computed once. Functions take the value
- * and leave the key, unless their method says otherwise. Values may be null; keys that are grouped or joined may not.
- * Any method throws an {@link IllegalPlan} if its step cannot run; the message says how to change the program.
+ * and leave the key, unless their method says otherwise. Any method throws an {@link IllegalPlan} if its step cannot
+ * run; the message says how to change the program.
+ *
+ * <p>Keys and values may be null. As in SQL, null keys make one group, which is the first when sorted, and find no
+ * partner in a join or a lookup; outer joins and {@link #antiJoin} keep their records. Only keys of the type Void all
+ * match. A record is equal to another by its components, null ones too. Decimals are equal by value, and a key that
+ * was grouped, joined or sorted has them without zeros at the end of the fraction: 10.5 for 10.50, and 100.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
 public interface Dataset<K, V> extends Mapped<K, V> {
@@ -30,7 +35,7 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     /** The records whose value passes the test. */
     Dataset<K, V> filter(Function1<? super V, Boolean> test);
 
-    /** The same values under new keys. A key that is null fails the task. */
+    /** The same values under new keys. */
     <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
 
     /**
@@ -55,7 +60,10 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     // All records together
 
-    /** Each value once, without keys. The values must have a type that keys may have. */
+    /**
+     * Each value once, without keys. The values must have a type that keys may have. Of values that differ only in the
+     * scales of decimals, one stays as it is.
+     */
     Dataset<Void, V> distinct();
 
     /**
@@ -157,13 +165,13 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     /**
      * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number
-     * of times during the call, and need not fit into memory.
+     * of times during the call, and need not fit into memory. Null is a key like any other here.
      */
     <W, R> Dataset<K, R> cogroup(Dataset<K, W> other, Function2<Iterable<V>, Iterable<W>, R> result);
 
     /**
      * These records as a table that later steps may ask. It must fit into the memory of each task process. Two records
-     * with equal keys fail the job.
+     * with equal keys fail the job; those with null keys are never found.
      */
     Lookup<K, V> lookup();
 

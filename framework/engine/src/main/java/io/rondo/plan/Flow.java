@@ -111,7 +111,7 @@ record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
     /** The format in which a join or a lookup takes these records. */
     ShuffleFormat hashed(String verb) {
         refusePositions(verb);
-        return ShuffleFormat.hashed(Codecs.key(keyType()), Codecs.value(valueType()));
+        return ShuffleFormat.hashed(Codecs.shuffleKey(keyType()), Codecs.value(valueType()));
     }
 
     void refusePositions(String verb) {

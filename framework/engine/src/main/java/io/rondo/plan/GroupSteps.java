@@ -96,7 +96,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     Flow aggregate(String verb, Aggregation aggregation, StepTypes types, Object functions) {
         input.refusePositions(verb);
         if (isAlreadyGrouped()) {
-            Codec<Object> keys = Codecs.key(input.keyType());
+            Codec<Object> keys = Codecs.shuffleKey(input.keyType());
             Action each = new Action.Each(() -> new AdjacentAggregation(aggregation, keys), Code.KEEPS_KEYS);
             return input.then(verb, each, types, functions).with(Keys.UNIQUE);
         }

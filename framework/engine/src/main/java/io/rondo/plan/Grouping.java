@@ -131,7 +131,7 @@ record Grouping(
     }
 
     ShuffleFormat format(DataType keyType, Codec<Object> values) {
-        Codec<Object> keys = order == null ? Codecs.key(keyType) : order.keys(keyType);
+        Codec<Object> keys = order == null ? Codecs.shuffleKey(keyType) : order.keys(keyType);
         if (totalOrder && !keys.ordered()) {
             throw new IllegalPlan("sorted() needs keys with an order, and " + keyType
                     + " has none that Rondo knows. Use a standard type or a record of standard types as the key.");

@@ -125,14 +125,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         StepTypes types =
                 new StepTypes(() -> ResultTypes.of(function, verb), flow.types().values(), false);
         Form form = new Form.KeyBy((Function1<Object, Object>) function);
-        return use(verb, function).mapKeys(verb, types, function, form, (before, value, out) -> {
-            Object key = function.apply((V) value);
-            if (key == null) {
-                throw new IllegalArgumentException("The function of " + verb + " returned null, which cannot be a key."
-                        + " Filter such records out, or use a record as the key. The value: " + value);
-            }
-            out.emit(key, value);
-        });
+        return use(verb, function)
+                .mapKeys(
+                        verb,
+                        types,
+                        function,
+                        form,
+                        (before, value, out) -> out.emit(function.apply((V) value), value));
     }
 
     @Override

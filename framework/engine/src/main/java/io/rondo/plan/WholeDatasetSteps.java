@@ -6,6 +6,7 @@ import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.Decimals;
 import io.rondo.plan.codec.NullFirstCodec;
 import io.rondo.plan.codec.Orders;
 import io.rondo.plan.codec.Pair;
@@ -14,6 +15,7 @@ import io.rondo.plan.graph.Action.Code;
 import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -28,8 +30,12 @@ final class WholeDatasetSteps {
 
     /** @param partitions 0 if the engine chooses their number */
     static Flow distinct(Flow flow, int partitions) {
+        Codec<Object> keys = new NullFirstCodec<>(Codecs.key(flow.valueType()));
+        if (Decimals.occurIn(flow.valueType())) {
+            return distinctWithScales(flow, keys, partitions);
+        }
         ShuffleFormat format = new ShuffleFormat(
-                new NullFirstCodec<>(Codecs.key(flow.valueType())),
+                keys,
                 Codecs.value(DataType.of(Long.class)),
                 Optional.of((left, right) -> left),
                 Optional.empty(),
@@ -48,6 +54,28 @@ final class WholeDatasetSteps {
                         null,
                         new Form.KeyAsValue(),
                         (value, zero, out) -> out.emit(null, value));
+    }
+
+    /**
+     * A key loses the scales of its decimals, so each value travels beside it. Of equal values, that with the smallest
+     * encoding stays, in whatever order they meet.
+     */
+    private static Flow distinctWithScales(Flow flow, Codec<Object> keys, int partitions) {
+        Codec<Object> values = Codecs.value(flow.valueType());
+        ShuffleFormat format = new ShuffleFormat(
+                keys,
+                Codecs.value(DataType.of(byte[].class)),
+                Optional.of((left, right) -> Arrays.compareUnsigned((byte[]) left, (byte[]) right) <= 0 ? left : right),
+                Optional.empty(),
+                false,
+                partitions);
+        return flow.mapKeys("distinct", Flow.INTERNAL, null, (key, value, out) -> out.emit(value, values.encode(value)))
+                .gather("distinct", format, Flow.INTERNAL)
+                .mapKeys(
+                        "distinct",
+                        StepTypes.of(VOID, flow.valueType()),
+                        null,
+                        (key, encoded, out) -> out.emit(null, values.decode((byte[]) encoded)));
     }
 
     /** @param partitions 0 if the engine chooses their number */

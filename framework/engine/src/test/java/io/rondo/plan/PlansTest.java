@@ -72,6 +72,12 @@ class PlansTest {
                 refused(
                         rows -> rows.top(5, count -> count).reducers(3).records(),
                         "top leaves its records in one part file, not in 3. Leave out reducers, or put sortedBy between the two."),
+                refused(rows -> rows.limit(-1), "limit(-1): the count must be 0 or more."),
+                refused(rows -> rows.bottom(0, count -> count), "bottom(0, …): there must be at least 1."),
+                refused(
+                        rows -> rows.semiJoin(rows, Long::intValue, count -> count),
+                        "semiJoin needs keys of one type, and its functions return different kinds of numbers."
+                                + " Convert one of them, as in order -> (long) order.customer()."),
                 refused(rows -> rows.combine(ADD).combine(ADD).reduce(SUM), "combine" + ONE_FOLD),
                 refused(
                         rows -> rows.partitionBy(FIRST).partitionBy(FIRST).reduce(SUM),

@@ -64,7 +64,7 @@ final class PassThrough {
     static ShuffleShape<Object, Object> ofViews(ShuffleShape<Object, Object> shape) {
         DataType view = DataType.of(ByteView.class);
         return new ShuffleShape<>(
-                shape.keys().plain() ? Codecs.key(view) : shape.keys(),
+                shape.keys().plain() ? Codecs.shuffleKey(view) : shape.keys(),
                 shape.values().plain() ? Codecs.value(view) : shape.values(),
                 Optional.empty(),
                 Optional.empty(),

@@ -138,7 +138,8 @@ class RandomProgramsTest {
             Object by = shape == Shape.GROUPS
                     ? key
                     : RandomValues.component(key.getClass().getRecordComponents()[0], key);
-            groups.computeIfAbsent(by, any -> new TreeSet<>()).add(number);
+            groups.computeIfAbsent(RandomValues.byValue(by), any -> new TreeSet<>())
+                    .add(number);
         });
         return new HashSet<>(groups.values());
     }

@@ -21,10 +21,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Values for {@link ProgramSource}. They are close to each other, so that many are equal or differ in one part. */
 public final class RandomValues {
@@ -164,12 +167,34 @@ public final class RandomValues {
         for (RecordComponent component : left.getClass().getRecordComponents()) {
             Object a = component(component, left);
             Object b = component(component, right);
-            if (a == null ? b != null : !a.equals(b)) {
+            if (!Objects.equals(byValue(a), byValue(b))) {
                 // If the first difference has no defined order, the later ones do not count.
                 return component.isAnnotationPresent(Descending.class) ? compare(b, a) : compare(a, b);
             }
         }
         return 0;
+    }
+
+    /** A stand-in for a key, which equals that of another if they differ at most in the scales of their decimals. */
+    static Object byValue(Object key) {
+        if (key instanceof BigDecimal number) {
+            return number.stripTrailingZeros();
+        } else if (key instanceof Optional<?> optional) {
+            return optional.map(RandomValues::byValue);
+        } else if (key instanceof List<?> list) {
+            return list.stream().map(RandomValues::byValue).toList();
+        } else if (key instanceof Set<?> set) {
+            return set.stream().collect(Collectors.groupingBy(RandomValues::byValue, Collectors.counting()));
+        } else if (key instanceof Map<?, ?> map) {
+            return byValue(map.entrySet());
+        } else if (key instanceof Map.Entry<?, ?> entry) {
+            return byValue(Arrays.asList(entry.getKey(), entry.getValue()));
+        } else if (key instanceof Record) {
+            Stream<Object> components =
+                    Stream.of(key.getClass().getRecordComponents()).map(one -> byValue(component(one, key)));
+            return List.of(key.getClass(), components.toList());
+        }
+        return key;
     }
 
     static Object component(RecordComponent component, Object of) {

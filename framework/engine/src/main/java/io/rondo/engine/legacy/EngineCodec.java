@@ -38,7 +38,7 @@ public class EngineCodec<T> implements Codec<T> {
     public static final class EngineFinder implements Codec.Finder {
         @Override
         public <T> Codec<T> key(Class<T> type) {
-            return new EngineCodec<>(Codecs.key(type));
+            return new EngineCodec<>(Codecs.exactKey(type));
         }
 
         @Override

@@ -109,7 +109,7 @@ public final class MergedRecords<K, V> implements AutoCloseable {
     public Object key() {
         byte[] bytes = folded != null ? folded.key : merger.current().key;
         int length = folded != null ? folded.keyLength : merger.current().keyLength;
-        if (views && shape.keys().plain()) {
+        if (views && length > 0 && bytes[0] != 0 && shape.keys().plain()) {
             return keyView.set(bytes, 0, length);
         }
         return shape.keys().read(input.reset(Arrays.copyOf(bytes, length), 0, length));

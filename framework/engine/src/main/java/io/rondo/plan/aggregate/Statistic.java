@@ -93,7 +93,7 @@ record Statistic(
     }
 
     private static Statistic min(DataType type) {
-        Comparator<Object> order = Orders.comparator(type, "min");
+        Comparator<Object> order = Orders.withScales(type, "min");
         Combiner<Object> smaller;
         if (type.type() == Long.class) {
             smaller = (left, right) -> Math.min((Long) left, (Long) right);
@@ -117,7 +117,7 @@ record Statistic(
     }
 
     private static Statistic max(DataType type) {
-        Comparator<Object> order = Orders.comparator(type, "max");
+        Comparator<Object> order = Orders.withScales(type, "max");
         Combiner<Object> larger;
         if (type.type() == Long.class) {
             larger = (left, right) -> Math.max((Long) left, (Long) right);

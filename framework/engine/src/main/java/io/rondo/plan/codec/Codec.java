@@ -25,7 +25,7 @@ public interface Codec<T> {
     /**
      * Whether an encoding consists of the value's own bytes only, as in text and binary records, and the type is
      * String, {@code byte[]} or {@link ByteView}. Then a view of the bytes can replace the value if no user code needs
-     * it.
+     * it. Of a key, that holds only if the encoding begins with another byte than 0; see {@link NullKeyCodec}.
      */
     default boolean plain() {
         return false;
@@ -42,6 +42,11 @@ public interface Codec<T> {
      */
     default int groupLength(byte[] bytes, int offset, int length) {
         return length;
+    }
+
+    /** The length of the prefix of an encoded key whose hash chooses its partition. */
+    default int hashedLength(byte[] bytes, int offset, int length) {
+        return groupLength(bytes, offset, length);
     }
 
     /** The encoding of a value, in an array of its own. */

@@ -1,6 +1,7 @@
 package io.rondo.plan.codec;
 
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +21,19 @@ public final class Codecs {
     /** Whether a codec is for keys, or for values. */
     private enum Use {
         KEY,
-        VALUE
+        /** Keys whose decimals keep their scales. */
+        EXACT_KEY,
+        VALUE;
+
+        boolean isKey() {
+            return this != VALUE;
+        }
     }
 
-    /** The codec for keys. Equal keys have equal encodings, which sort as the keys do if the codec is ordered. */
+    /**
+     * The codec for keys other than null. Equal keys have equal encodings, which sort as the keys do if the codec is
+     * ordered. Decimals are equal by value, and are read in their {@link Decimals#canonical} form.
+     */
     public static <T> Codec<T> key(Class<T> type) {
         return key(DataType.of(type));
     }
@@ -31,6 +41,17 @@ public final class Codecs {
     /** The same for a type that may have type arguments. */
     public static <T> Codec<T> key(DataType type) {
         return find(type, Use.KEY, List.of());
+    }
+
+    /** The codec for the keys of groups, joins and lookups: that of {@link #key}, and null, which sorts first. */
+    public static <T> Codec<T> shuffleKey(DataType type) {
+        Codec<T> codec = key(type);
+        return codec instanceof NothingCodec ? codec : new NullKeyCodec<>(codec);
+    }
+
+    /** Like {@link #key}, but each key is read as it was written, so decimals of different scales differ. */
+    public static <T> Codec<T> exactKey(Class<T> type) {
+        return find(DataType.of(type), Use.EXACT_KEY, List.of());
     }
 
     /** The codec for values, which may be null. It may be more compact than that for keys, but not ordered. */
@@ -58,7 +79,7 @@ public final class Codecs {
     @SuppressWarnings("unchecked")
     private static <T> Codec<T> find(DataType type, Use use, List<DataType> around) {
         Class<?> raw = type.type();
-        Codec<?> scalar = ScalarCodecs.of(raw);
+        Codec<?> scalar = use == Use.KEY && raw == BigDecimal.class ? BigDecimalCodec.BY_VALUE : ScalarCodecs.of(raw);
         if (scalar != null) {
             return (Codec<T>) scalar;
         }
@@ -71,13 +92,13 @@ public final class Codecs {
         if (singleton.isPresent()) {
             return (Codec<T>) singleton.get();
         }
-        Codec<?> structured = StructuredCodecs.of(type, use == Use.KEY, part -> find(part, use, around));
+        Codec<?> structured = StructuredCodecs.of(type, use.isKey(), part -> find(part, use, around));
         if (structured != null) {
             return (Codec<T>) structured;
         }
         Optional<Properties> properties = Properties.of(raw);
         if (properties.isPresent()) {
-            if (use == Use.KEY && properties.get().ownEquals(raw)) {
+            if (use.isKey() && properties.get().ownEquals(raw)) {
                 throw new NoCodecException("The type " + raw.getName() + " cannot be a key, since it has its own"
                         + " equals, and keys are compared by their components. Make the key a record of what must be"
                         + " equal.");
@@ -91,17 +112,17 @@ public final class Codecs {
             within.add(type);
             Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
             if (ScalaTypes.isCaseClass(raw)) {
-                if (use == Use.KEY) {
+                if (use.isKey()) {
                     ScalaTypes.requireAllCompared(raw, properties.get().all().size());
                 }
-                parts = ScalaTypes.parts(type, use == Use.KEY, parts);
+                parts = ScalaTypes.parts(type, use.isKey(), parts);
             }
-            return use == Use.KEY
+            return use.isKey()
                     ? RecordCodec.of(type, properties.get(), parts)
                     : new RecordValueCodec<>(type, properties.get(), parts);
         }
-        ScalaTypes.refuseUnsupported(type, use == Use.KEY);
-        if (use == Use.KEY) {
+        ScalaTypes.refuseUnsupported(type, use.isKey());
+        if (use.isKey()) {
             throw new NoCodecException("The type " + type + " cannot be a key: Rondo compares the bytes of keys, and"
                     + " those of equal values may differ."
                     + " Make it a record of standard types, or use one of its fields as the"
@@ -112,6 +133,9 @@ public final class Codecs {
 
     /** The codec of a record key that groups by its first components. */
     public static <T> Codec<T> grouped(Codec<T> codec, List<String> components) {
+        if (codec instanceof NullKeyCodec<T> nullable) {
+            return new NullKeyCodec<>(grouped(nullable.codec(), components));
+        }
         if (codec instanceof RecordCodec<T> record) {
             return record.groupedBy(components);
         }

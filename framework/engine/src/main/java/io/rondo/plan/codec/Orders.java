@@ -104,6 +104,15 @@ public final class Orders {
         return raw.isRecord() ? Comparator.nullsFirst(byComponents(type, step)) : encoded;
     }
 
+    /** Like {@link #comparator} for values other than null, but the scales of decimals break ties. */
+    public static Comparator<Object> withScales(DataType type, String step) {
+        Comparator<Object> order = comparator(type, step);
+        if (type.type() == BigDecimal.class) {
+            return order.thenComparingInt(number -> ((BigDecimal) number).scale());
+        }
+        return Decimals.occurIn(type) ? order.thenComparing(byBytes(Codecs.value(type))) : order;
+    }
+
     private static Comparator<Object> byComponents(DataType type, String step) {
         List<Properties.Property> parts =
                 Properties.of(type.type()).orElseThrow().all();

@@ -53,7 +53,7 @@ final class ScalarCodecs {
         codecs.put(ByteView.class, BytesCodec.VIEW);
         codecs.put(Void.class, new NothingCodec());
         codecs.put(BigInteger.class, new BigIntegerCodec());
-        codecs.put(BigDecimal.class, new BigDecimalCodec());
+        codecs.put(BigDecimal.class, BigDecimalCodec.EXACT);
         codecs.put(
                 UUID.class,
                 new NumbersCodec<>(

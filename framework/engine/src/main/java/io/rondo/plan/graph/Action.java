@@ -60,6 +60,11 @@ public sealed interface Action {
             return new Join(type.swapped(), right, left, rightType, leftType, result, !exchanged);
         }
 
+        /** Whether null keys meet: in a cogroup, whose keys make groups, and if the keys are Void, which all do. */
+        public boolean matchesNull() {
+            return type == JoinType.COGROUP || left.keys().fixedLength() == 0;
+        }
+
         /** The user's function, taking the left side first. */
         public Function2<Object, Object, Object> function() {
             return exchanged ? (one, other) -> result.apply(other, one) : result;

@@ -121,7 +121,7 @@ public final class BroadcastTable {
         int keyEnd = entry.position;
         int slot = slot(hashOf(added), page, keyEnd - keyLength, keyEnd, entry);
         INTS.set(page, address & PAGE - 1, (int) slots[slot]);
-        if (slots[slot] != 0 && repeatedKey == null) {
+        if (slots[slot] != 0 && (repeatedKey == null || repeatedKey.length == 0)) {
             repeatedKey = Arrays.copyOfRange(page, keyEnd - keyLength, keyEnd);
         }
         return slot;
@@ -171,7 +171,7 @@ public final class BroadcastTable {
         return keyLength;
     }
 
-    /** An encoded key that has several records, if there is one. */
+    /** An encoded key that has several records, if there is one. It has no bytes only if there is no other. */
     public Optional<byte[]> repeatedKey() {
         return Optional.ofNullable(repeatedKey);
     }
@@ -197,8 +197,11 @@ public final class BroadcastTable {
             this.valueCodec = valueCodec;
         }
 
-        /** Moves to the values of a key, and returns whether it has any. */
+        /** Moves to the values of a key, and returns whether it has any. Null has none, unless the keys are Void. */
         public boolean find(Object key) {
+            if (isUnknown(key)) {
+                return moveTo(0);
+            }
             encoded.position = 0;
             keyCodec.write(key, encoded);
             int hash = (int) KeyHash.hash(encoded.bytes, 0, encoded.position);
@@ -233,7 +236,9 @@ public final class BroadcastTable {
                 touched += touch(places[i]);
             }
             for (int i = 0; i < count; i++) {
-                if (places[i] != 0 && !hasKey(places[i], encoded.bytes, ends[i], ends[i + 1], entry)) {
+                if (isUnknown(wanted[i])) {
+                    places[i] = 0;
+                } else if (places[i] != 0 && !hasKey(places[i], encoded.bytes, ends[i], ends[i + 1], entry)) {
                     places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)];
                 }
             }
@@ -246,9 +251,9 @@ public final class BroadcastTable {
             return hasNext();
         }
 
-        /** Whether the keys are of the type Void. */
-        public boolean takesNull() {
-            return keyCodec.fixedLength() == 0;
+        /** Whether a key is null and has another type than Void, so that it equals no key. */
+        public boolean isUnknown(Object key) {
+            return key == null && keyCodec.fixedLength() != 0;
         }
 
         public boolean hasNext() {

@@ -51,7 +51,7 @@ public record ShuffleShape<K, V>(
             return chosen;
         }
         if (boundaries.isEmpty()) {
-            return KeyHash.partition(bytes, offset, keys.groupLength(bytes, offset, length), partitions);
+            return KeyHash.partition(bytes, offset, keys.hashedLength(bytes, offset, length), partitions);
         }
         return rangeOf(bytes, offset, keys.groupLength(bytes, offset, length));
     }

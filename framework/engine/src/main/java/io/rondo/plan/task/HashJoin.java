@@ -5,6 +5,7 @@ import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.Decimals;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.shuffle.BroadcastTable;
@@ -20,6 +21,9 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
     private final Function2<Object, Object, Object> function;
     private final JoinType type;
     private final UnaryOperator<Object> copyLeft;
+    /** Gives a key the form that a merge would, so that the result does not depend on the strategy. */
+    private final UnaryOperator<Object> asShuffled;
+
     private final BroadcastTable.Reader right;
     private final TaskHost host;
     private final boolean mutable;
@@ -31,6 +35,7 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
         this.function = join.function();
         this.type = join.type();
         this.copyLeft = Copies.of(join.leftType());
+        this.asShuffled = Decimals.canonicalKeys(keyType);
         this.right = table.reader(join.right().keys(), join.right().values());
         this.host = host;
         this.mutable = Copies.needed(keyType) || Copies.needed(join.leftType());
@@ -38,9 +43,6 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
 
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
-        if (key == null && !right.takesNull()) {
-            throw new IllegalArgumentException("A record to be joined has null as its key. Its value: " + value);
-        }
         if (mutable) {
             join(key, value, right.find(key), out);
             return;
@@ -67,7 +69,8 @@ final class HashJoin implements Mapper<Object, Object, Object, Object> {
         }
     }
 
-    private void join(Object key, Object value, boolean found, Emitter<Object, Object> out) throws Exception {
+    private void join(Object ownKey, Object value, boolean found, Emitter<Object, Object> out) throws Exception {
+        Object key = asShuffled.apply(ownKey);
         if (type.filters()) {
             if (found == (type == JoinType.SEMI)) {
                 out.emit(key, value);

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
  */
 final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeable {
     private final JoinType type;
+    private final boolean matchesNull;
     private final Function2<Object, Object, Object> function;
     private final Codec<Object> keys;
     private final UnaryOperator<Object> copyLeft;
@@ -39,6 +40,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
 
     MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host) throws IOException {
         this.type = join.type();
+        this.matchesNull = join.matchesNull();
         this.function = join.function();
         this.keys = join.left().keys();
         this.copyLeft = Copies.of(join.leftType());
@@ -55,7 +57,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
         keys.write(key, encoded);
         if (group == null || !Arrays.equals(group, 0, group.length, encoded.bytes, 0, encoded.position)) {
             endGroup(out);
-            beginGroup(out);
+            beginGroup(key, out);
         }
         if (type == JoinType.COGROUP) {
             leftValues.add(value);
@@ -78,13 +80,13 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
         }
     }
 
-    private void beginGroup(Emitter<Object, Object> out) throws Exception {
+    private void beginGroup(Object key, Emitter<Object, Object> out) throws Exception {
         group = Arrays.copyOf(encoded.bytes, encoded.position);
         ByteView wanted = new ByteView(group);
         while (hasRight && right.key().compareTo(wanted) < 0) {
             passRight(out);
         }
-        found = hasRight && right.key().equals(wanted);
+        found = hasRight && (key != null || matchesNull) && right.key().equals(wanted);
         if (found) {
             if (!type.filters()) {
                 bufferRight();

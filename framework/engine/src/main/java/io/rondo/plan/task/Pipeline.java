@@ -78,16 +78,16 @@ public final class Pipeline implements AutoCloseable {
 
     private void bind(int lookup, Shuffle records) throws Exception {
         BroadcastTable table = host.table(records);
+        BroadcastTable.Reader reader =
+                table.reader(records.format().keys(), records.format().values());
         if (table.repeatedKey().isPresent()) {
-            throw new IllegalPlan("A lookup has several records with the key "
-                    + records.format().keys().decode(table.repeatedKey().get())
-                    + ". Fold them into one before lookup(), or use a join.");
+            Object key = records.format().keys().decode(table.repeatedKey().get());
+            if (!reader.isUnknown(key)) {
+                throw new IllegalPlan("A lookup has several records with the key " + key
+                        + ". Fold them into one before lookup(), or use a join.");
+            }
         }
-        graph.plan()
-                .binding()
-                .bind(
-                        lookup,
-                        table.reader(records.format().keys(), records.format().values()));
+        graph.plan().binding().bind(lookup, reader);
     }
 
     /**

@@ -218,7 +218,10 @@ class TypesTest {
                 Month.class,
                 Colour.class,
                 Float.class)) {
-            Codec<Object> codec = Codecs.key(DataType.of(type));
+            @SuppressWarnings("unchecked")
+            Codec<Object> codec = (Codec<Object>) Codecs.exactKey(type);
+            Codec<Object> sorting = Orders.codec(DataType.of(type), "sortedBy");
+            Comparator<Object> order = Orders.comparator(DataType.of(type), "top");
             assertTrue(codec.ordered(), type.getName());
             List<?> samples = samples(type, random);
             for (Object a : samples) {
@@ -226,6 +229,10 @@ class TypesTest {
                 assertEquals(a, decode(codec, bytes));
                 for (Object b : samples) {
                     requireOrder(a, b, Arrays.compareUnsigned(bytes, encode(codec, b)));
+                    assertEquals(
+                            Integer.signum(Arrays.compareUnsigned(encode(sorting, a), encode(sorting, b))),
+                            Integer.signum(order.compare(a, b)),
+                            a + " and " + b);
                 }
             }
         }

@@ -15,7 +15,7 @@ final class Shuffles {
 
     static <K, V> LocalShuffle<K, V> of(
             DataType keyType, DataType valueType, List<String> groupComponents, Optional<Combiner<V>> fold) {
-        Codec<K> keys = Codecs.key(keyType);
+        Codec<K> keys = Codecs.shuffleKey(keyType);
         return new LocalShuffle<>(new ShuffleShape<>(
                 groupComponents.isEmpty() ? keys : Codecs.grouped(keys, groupComponents),
                 Codecs.value(valueType),
