@@ -32,10 +32,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
@@ -80,10 +76,15 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- For the compiler alone: constructors of ParquetFileWriter that are not used name its classes. -->
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- For the compiler alone: constructors of ParquetFileWriter that the tests do not use name its classes. -->
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-common</artifactId>
-      <scope>provided</scope>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -80,12 +80,16 @@ class ArchitectureTest {
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
             new Confinement("Commons Compress", List.of("org.apache.commons.compress.."), "io.rondo.compression.."),
             new Confinement(
-                    "zstd-jni", List.of("com.github.luben.."), "io.rondo.compression.zstd", "io.rondo.formats.parquet"),
-            new Confinement("FastCSV", List.of("de.siegmar.."), "io.rondo.formats.csv"),
+                    "zstd-jni",
+                    List.of("com.github.luben.."),
+                    "io.rondo.compression.zstd",
+                    "io.rondo.formats.parquet.."),
             new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
             new Confinement(
-                    "Parquet and Snappy", List.of("org.apache.parquet..", "org.xerial.."), "io.rondo.formats.parquet"),
+                    "Parquet and Snappy",
+                    List.of("org.apache.parquet..", "org.xerial.."),
+                    "io.rondo.formats.parquet.."),
             new Confinement(
                     "Hadoop",
                     List.of("org.apache.hadoop.."),

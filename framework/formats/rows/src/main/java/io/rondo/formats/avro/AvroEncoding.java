@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.util.List;
 import org.apache.avro.file.CodecFactory;
 import org.apache.avro.file.DataFileConstants;
-import org.apache.avro.file.DataFileWriter;
 
 /** Writes records as an Avro container file. */
 public record AvroEncoding(String compression) implements RowEncoding {
@@ -33,24 +32,7 @@ public record AvroEncoding(String compression) implements RowEncoding {
 
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
-        AvroLayout layout = AvroLayout.of(type);
-        DataFileWriter<Object> container =
-                new DataFileWriter<>(layout.writer()).setCodec(codec()).create(layout.schema(), out);
-        return new RowEncoding.Rows() {
-            @Override
-            public void write(Object row) throws IOException {
-                try {
-                    container.append(row);
-                } catch (DataFileWriter.AppendWriteException e) {
-                    throw e.getCause() instanceof RuntimeException cause ? cause : e;
-                }
-            }
-
-            @Override
-            public void finish() throws IOException {
-                container.close();
-            }
-        };
+        return new AvroRowWriter(type, codec(), out);
     }
 
     private CodecFactory codec() {

@@ -24,6 +24,9 @@ import org.apache.avro.io.Encoder;
 
 /** The schema with which a type is written, and the writer that follows it. */
 record AvroLayout(Schema schema, ValueWriter writer) {
+    /** The branch of a union with null that has the value. */
+    static final int PRESENT = 1;
+
     /** Throws {@link IllegalPlan} if Avro does not allow the name of a column. */
     static AvroLayout of(RowType<?> type) {
         try {
@@ -34,6 +37,13 @@ record AvroLayout(Schema schema, ValueWriter writer) {
                             + ". Give the column a name of letters, digits and underscores with @Column.",
                     e);
         }
+    }
+
+    /** The writer of each field's values, null or not. */
+    static ValueWriter[] writersOfFields(RowType<?> type) {
+        return type.fields().stream()
+                .map(field -> column(field.type(), "field").writer)
+                .toArray(ValueWriter[]::new);
     }
 
     /** @param path the name for a record at this place; Avro wants each name defined once */
@@ -53,7 +63,7 @@ record AvroLayout(Schema schema, ValueWriter writer) {
 
     private AvroLayout orNull() {
         return new AvroLayout(Schema.createUnion(Schema.create(Schema.Type.NULL), schema), (value, out) -> {
-            out.writeIndex(value == null ? 0 : 1);
+            out.writeIndex(value == null ? 0 : PRESENT);
             if (value != null) {
                 writer.write(value, out);
             }

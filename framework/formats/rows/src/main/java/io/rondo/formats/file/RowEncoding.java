@@ -1,6 +1,7 @@
 package io.rondo.formats.file;
 
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -9,11 +10,33 @@ import java.util.List;
 public interface RowEncoding {
     /** Writes the rows of one file. */
     interface Rows {
-        /** Appends a record, or throws {@link io.rondo.formats.row.BadValue}. */
-        void write(Object row) throws IOException;
+        /**
+         * Appends rows, or throws {@link RefusedRow}. It keeps none of the arrays, and no value that can change.
+         *
+         * @param components a column for each field
+         * @param rows begins with the {@code count} rows to write
+         */
+        void write(Column[] components, int[] rows, int count) throws IOException;
 
         /** Completes the file. It is not called after a failure. */
         void finish() throws IOException;
+    }
+
+    /** For a format that stores one row after the other. */
+    interface RowByRow extends Rows {
+        /** Appends a row, or throws {@link io.rondo.formats.row.BadValue}. */
+        void write(Column[] components, int row) throws IOException;
+
+        @Override
+        default void write(Column[] components, int[] rows, int count) throws IOException {
+            for (int i = 0; i < count; i++) {
+                try {
+                    write(components, rows[i]);
+                } catch (RuntimeException e) {
+                    throw new RefusedRow(i, e);
+                }
+            }
+        }
     }
 
     /** The format's name in messages; in lower case it is the suffix of files. */

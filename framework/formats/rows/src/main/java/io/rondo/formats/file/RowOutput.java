@@ -5,6 +5,8 @@ import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
@@ -52,7 +54,7 @@ public final class RowOutput implements OutputFormat<Object, Record> {
 
     @Override
     public RecordWriter<Object, Record> open(OutputFile file) {
-        return new PartWriter(file);
+        return declared == null ? new PartWriter(file) : new BatchPartWriter(file);
     }
 
     @Override
@@ -70,7 +72,27 @@ public final class RowOutput implements OutputFormat<Object, Record> {
         return encoding.compressions().isEmpty();
     }
 
-    private final class PartWriter implements RecordWriter<Object, Record> {
+    /** Batches need the class of their rows to be known. */
+    private final class BatchPartWriter extends PartWriter implements BatchWriter {
+        BatchPartWriter(OutputFile file) {
+            super(file);
+        }
+
+        @Override
+        public void write(Column[] components, int[] rows, int count) throws IOException {
+            writeBatch(components, rows, count);
+        }
+
+        @Override
+        public int refusedRow() {
+            return refusedRow;
+        }
+    }
+
+    /** Writes a single record as a batch of one, at once, since it may be refused and its lists may be used again. */
+    private class PartWriter implements RecordWriter<Object, Record> {
+        private static final int[] ONLY_ROW = {0};
+
         private final OutputFile file;
         private final OutputStream out;
         private RowType<?> type = declared;
@@ -79,6 +101,10 @@ public final class RowOutput implements OutputFormat<Object, Record> {
          * A row may be half written after a failure, so the file must fail even if the program catches the exception.
          */
         private Throwable failure;
+
+        int refusedRow = -1;
+        /** Null until the first single record. */
+        private Column[] single;
 
         private boolean closed;
 
@@ -101,15 +127,52 @@ public final class RowOutput implements OutputFormat<Object, Record> {
                     throw new BadValue(
                             "it is a " + value.getClass().getName() + ", and the columns are those of " + type);
                 }
-                rows().write(value);
-            } catch (BadValue e) {
+                takeApart(value);
+            } catch (RuntimeException e) {
+                throw refusal(e);
+            } catch (Error e) {
                 failure = e;
-                throw new IllegalArgumentException(
-                        "A row cannot be written as " + encoding.format() + ": " + e.getMessage() + ".", e.getCause());
+                throw e;
+            }
+            writeBatch(single, ONLY_ROW, 1);
+        }
+
+        private void takeApart(Record value) {
+            if (single == null) {
+                single = new Column[type.fields().size()];
+                for (int i = 0; i < single.length; i++) {
+                    single[i] = Column.of(type.classOf(i), 1);
+                }
+            }
+            for (int i = 0; i < single.length; i++) {
+                try {
+                    single[i].set(0, type.get(value, i));
+                } catch (BadValue e) {
+                    throw e.in(type.fields().get(i).name());
+                }
+            }
+        }
+
+        void writeBatch(Column[] components, int[] batch, int count) throws IOException {
+            requireIntact();
+            try {
+                rows().write(components, batch, count);
+            } catch (RefusedRow e) {
+                refusedRow = batch[e.index()];
+                throw refusal(e.problem());
             } catch (IOException | RuntimeException | Error e) {
                 failure = e;
                 throw e;
             }
+        }
+
+        private RuntimeException refusal(RuntimeException problem) {
+            failure = problem;
+            return problem instanceof BadValue
+                    ? new IllegalArgumentException(
+                            "A row cannot be written as " + encoding.format() + ": " + problem.getMessage() + ".",
+                            problem.getCause())
+                    : problem;
         }
 
         private RowEncoding.Rows rows() throws IOException {

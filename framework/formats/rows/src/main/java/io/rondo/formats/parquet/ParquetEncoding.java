@@ -1,11 +1,11 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.formats.file.RowEncoding;
+import io.rondo.formats.parquet.write.RowGroupWriter;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
 /**
  * Writes records as a Parquet file.
@@ -33,9 +33,6 @@ public record ParquetEncoding(String compression, long rowGroupBytes) implements
 
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
-        CompressionCodecName codec = compression.equals("none")
-                ? CompressionCodecName.UNCOMPRESSED
-                : CompressionCodecName.fromConf(compression);
-        return new RowGroupWriter(ParquetLayout.ofRows(type), new PageCodec(codec), rowGroupBytes, out);
+        return new RowGroupWriter(type, compression, rowGroupBytes, out);
     }
 }

@@ -85,6 +85,12 @@ public final class StoredValues {
     /** The UTF-8 of a value's text. Text that is not Unicode is refused, since other readers would refuse the file. */
     public static byte[] utf8(Object value) {
         String text = ScalarType.format(value);
+        requireUnicode(text);
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Throws {@link BadValue} if the text has a surrogate without its partner. */
+    public static void requireUnicode(String text) {
         for (int i = 0; i < text.length(); ) {
             int point = text.codePointAt(i);
             if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
@@ -93,6 +99,5 @@ public final class StoredValues {
             }
             i += Character.charCount(point);
         }
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.example.data.Group;
-import org.apache.parquet.example.data.GroupWriter;
 import org.apache.parquet.example.data.simple.SimpleGroup;
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
@@ -33,20 +31,13 @@ class LegacyListsTest {
         full.addGroup("avro").append("array", 3).append("array", 4);
         full.addGroup("thrift").addGroup(0).append("x", 5);
         full.addGroup("hive").addGroup(0).append("array_element", 6);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        var writer = new RowGroupWriter(
-                new ParquetLayout(schema, (row, out) -> new GroupWriter(out, schema).write((Group) row)),
-                new PageCodec(CompressionCodecName.UNCOMPRESSED),
-                1000,
-                bytes);
-        writer.write(full);
-        writer.write(new SimpleGroup(schema));
-        writer.finish();
+        byte[] bytes =
+                LibraryWriter.file(schema, ParquetProperties.builder().build(), List.of(full, new SimpleGroup(schema)));
 
         assertEquals(
                 List.of(
                         new Lists(List.of(1, 2), List.of(3, 4), List.of(new One(5)), List.of(6)),
                         new Lists(List.of(), null, null, null)),
-                new MemoryFile("old", bytes.toByteArray()).rows(Parquet.rows("in", Lists.class)));
+                new MemoryFile("old", bytes).rows(Parquet.rows("in", Lists.class)));
     }
 }

@@ -1,0 +1,75 @@
+package io.rondo.formats.parquet.write;
+
+import java.util.Arrays;
+
+/** Numbers the distinct values of a column in the order in which they come. A hash table with linear probing. */
+final class NumberDictionary {
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+    /** Slots for each entry at least. A sparse table spares most lookups a mispredicted branch. */
+    private static final int SPREAD = 4;
+
+    private static final int EMPTY = 0;
+
+    /** The values by their ids. */
+    long[] entries = new long[16];
+
+    int size;
+
+    /** An id plus one, or {@link #EMPTY}. */
+    private int[] slots = new int[entries.length * SPREAD];
+
+    /** Finds the id of each value, and adds those that are new. */
+    void findIds(long[] values, int count, int[] ids) {
+        int at = 0;
+        while (at < count) {
+            if (size == entries.length) {
+                grow();
+            }
+            at = findIdsUntilFull(values, at, count, ids);
+        }
+    }
+
+    private int findIdsUntilFull(long[] values, int from, int to, int[] ids) {
+        int[] table = slots;
+        long[] known = entries;
+        int shift = Long.numberOfLeadingZeros(table.length - 1L);
+        for (int i = from; i < to; i++) {
+            long value = values[i];
+            int slot = hash(value, shift);
+            while (table[slot] != EMPTY && known[table[slot] - 1] != value) {
+                slot = (slot + 1) & (table.length - 1);
+            }
+            if (table[slot] == EMPTY) {
+                if (size == known.length) {
+                    return i;
+                }
+                known[size++] = value;
+                table[slot] = size;
+            }
+            ids[i] = table[slot] - 1;
+        }
+        return to;
+    }
+
+    /** Folds the halves first, since round doubles differ in their upper bits only. */
+    private static int hash(long value, int shift) {
+        return (int) ((value ^ value >>> Integer.SIZE) * GOLDEN_RATIO >>> shift);
+    }
+
+    private void grow() {
+        entries = Arrays.copyOf(entries, 2 * size);
+        slots = new int[entries.length * SPREAD];
+        int shift = Long.numberOfLeadingZeros(slots.length - 1L);
+        for (int id = 0; id < size; id++) {
+            int slot = hash(entries[id], shift);
+            while (slots[slot] != EMPTY) {
+                slot = (slot + 1) & (slots.length - 1);
+            }
+            slots[slot] = id + 1;
+        }
+    }
+
+    long memory() {
+        return (long) entries.length * (Long.BYTES + SPREAD * Integer.BYTES);
+    }
+}

@@ -1,0 +1,80 @@
+package io.rondo.formats.parquet.write;
+
+import com.github.luben.zstd.Zstd;
+import io.rondo.plan.bytes.ByteOutput;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
+import org.xerial.snappy.Snappy;
+
+/** Compresses the pages of one file, one at a time. */
+final class PageCompressor {
+    private static final int UNCOMPRESSED = 0;
+    private static final int SNAPPY = 1;
+    private static final int GZIP = 2;
+    private static final int ZSTD = 6;
+
+    /** Snappy's tag for a literal whose length, less one, is in the next byte. */
+    private static final int SHORT_LITERAL = 60 << 2;
+    /** Pages up to this size become one literal, so that a small result does not wait for the native library. */
+    private static final int MAX_LITERAL = 256;
+
+    /** Its number in files. */
+    final int codec;
+
+    private final ByteOutput page = new ByteOutput(256);
+    private final ByteOutput compressed = new ByteOutput(256);
+
+    PageCompressor(String compression) {
+        codec = switch (compression) {
+            case "none" -> UNCOMPRESSED;
+            case "snappy" -> SNAPPY;
+            case "gzip" -> GZIP;
+            case "zstd" -> ZSTD;
+            default -> throw new IllegalArgumentException("Parquet has no compression called " + compression + ".");
+        };
+    }
+
+    /** An empty buffer for the next page. */
+    ByteOutput emptyPage() {
+        page.position = 0;
+        return page;
+    }
+
+    byte[] compress(ByteOutput plain) throws IOException {
+        return switch (codec) {
+            case SNAPPY -> snappy(plain.bytes, plain.position);
+            case GZIP -> gzip(plain.bytes, plain.position);
+            case ZSTD -> zstd(plain.bytes, plain.position);
+            default -> Arrays.copyOf(plain.bytes, plain.position);
+        };
+    }
+
+    private byte[] snappy(byte[] bytes, int length) throws IOException {
+        compressed.position = 0;
+        if (length <= MAX_LITERAL) {
+            compressed.writeLength(length);
+            compressed.writeByte(SHORT_LITERAL);
+            compressed.writeByte(length - 1);
+            compressed.write(bytes, 0, length);
+        } else {
+            compressed.ensure(Snappy.maxCompressedLength(length));
+            compressed.position = Snappy.compress(bytes, 0, length, compressed.bytes, 0);
+        }
+        return Arrays.copyOf(compressed.bytes, compressed.position);
+    }
+
+    private static byte[] gzip(byte[] bytes, int length) throws IOException {
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(buffer)) {
+            out.write(bytes, 0, length);
+        }
+        return buffer.toByteArray();
+    }
+
+    private static byte[] zstd(byte[] bytes, int length) {
+        return Zstd.compress(Arrays.copyOf(bytes, length));
+    }
+}

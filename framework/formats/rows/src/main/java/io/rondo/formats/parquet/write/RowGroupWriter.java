@@ -1,0 +1,121 @@
+package io.rondo.formats.parquet.write;
+
+import io.rondo.formats.file.RefusedRow;
+import io.rondo.formats.file.RowEncoding;
+import io.rondo.formats.row.RowType;
+import io.rondo.plan.batch.Column;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Iterator;
+
+/**
+ * Collects rows by column, and writes them whenever they fill a row group. Pages and row groups end only at fixed rows
+ * of the file, so its bytes do not depend on how the rows were cut into batches.
+ */
+public final class RowGroupWriter implements RowEncoding.Rows {
+    /** Few, since a row may be of any size. */
+    private static final int ROWS_BETWEEN_CHECKS = 16;
+    /** Rows that compress to almost nothing would else make one group, which can be neither split nor skipped. */
+    private static final int MAX_GROUP_ROWS = 1 << 20;
+
+    private final RowType<?> type;
+    private final long groupBytes;
+    private final ChunkWriter[] columns;
+    private final Shredder[] fields;
+    private final FileLayout file;
+    private int groupRows;
+
+    /** @param groupBytes the memory at which a row group is complete */
+    public RowGroupWriter(RowType<?> type, String compression, long groupBytes, OutputStream out) throws IOException {
+        this.type = type;
+        this.groupBytes = groupBytes;
+        Schema schema = new Schema(type);
+        PageCompressor compressor = new PageCompressor(compression);
+        columns = new ChunkWriter[schema.leaves.size()];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = ChunkWriter.of(schema.leaves.get(i), compressor);
+        }
+        Iterator<ChunkWriter> inOrder = Arrays.asList(columns).iterator();
+        fields = new Shredder[type.fields().size()];
+        for (int i = 0; i < fields.length; i++) {
+            fields[i] = new Shredder(type.fields().get(i).type(), inOrder, 0);
+        }
+        file = new FileLayout(schema, out);
+    }
+
+    @Override
+    public void write(Column[] components, int[] rows, int count) throws IOException {
+        int from = 0;
+        while (from < count) {
+            int to = Math.min(count, from + ROWS_BETWEEN_CHECKS - groupRows % ROWS_BETWEEN_CHECKS);
+            add(components, rows, from, to);
+            groupRows += to - from;
+            if (groupRows % ROWS_BETWEEN_CHECKS == 0) {
+                settle();
+            }
+            from = to;
+        }
+    }
+
+    /** After a bad value, the other columns are searched for one in an earlier row. */
+    private void add(Column[] components, int[] rows, int from, int to) {
+        RefusedRow first = null;
+        for (int i = 0; i < fields.length; i++) {
+            try {
+                add(fields[i], components[i], rows, from, first == null ? to : first.index());
+            } catch (RefusedRow e) {
+                first = e.in(type.fields().get(i).name());
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    private static void add(Shredder field, Column component, int[] rows, int from, int to) {
+        if (field.column != null) {
+            field.column.add(component, rows, from, to);
+            return;
+        }
+        for (int i = from; i < to; i++) {
+            try {
+                field.add(component.objects[rows[i]], 0, 0);
+            } catch (RuntimeException e) {
+                throw new RefusedRow(i, e);
+            }
+        }
+    }
+
+    /** With many columns it is the open pages that fill the memory, so the group goes on if ending them frees half. */
+    private void settle() throws IOException {
+        if (groupRows == MAX_GROUP_ROWS || (endPages(false) >= groupBytes && endPages(true) >= groupBytes / 2)) {
+            writeGroup();
+        }
+    }
+
+    /** Ends all open pages, or those that are full. Returns the memory that the group then takes. */
+    private long endPages(boolean all) throws IOException {
+        long memory = 0;
+        for (ChunkWriter column : columns) {
+            if (all || column.pageIsFull()) {
+                column.endPage(groupRows);
+            }
+            memory += column.memory();
+        }
+        return memory;
+    }
+
+    private void writeGroup() throws IOException {
+        file.writeGroup(columns, groupRows);
+        groupRows = 0;
+    }
+
+    @Override
+    public void finish() throws IOException {
+        if (groupRows > 0) {
+            writeGroup();
+        }
+        file.finish();
+    }
+}

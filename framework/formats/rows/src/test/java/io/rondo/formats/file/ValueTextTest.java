@@ -1,0 +1,54 @@
+package io.rondo.formats.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.Utf8;
+import java.util.Random;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ValueTextTest {
+    @Test
+    void wholeNumbersHaveJavasText() {
+        for (long power = 1; power > 0; power = power > Long.MAX_VALUE / 10 ? 0 : 10 * power) {
+            for (long number : new long[] {power - 1, power, -power, Long.MIN_VALUE, Long.MAX_VALUE}) {
+                assertEquals(Long.toString(number), text(out -> ValueText.writeLong(number, out)));
+            }
+        }
+    }
+
+    @Test
+    void doublesHaveJavasText() {
+        for (double edge : new double[] {0, 1e-4, 1e-3, 2e-3, 1, 9_999_999.9999, 1e7, 1e23, Double.NaN}) {
+            assertWrittenWithNeighbours(edge);
+        }
+        checkRandomDoubles(2000);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void manyDoublesHaveJavasText() {
+        checkRandomDoubles(1_000_000);
+    }
+
+    private static void checkRandomDoubles(int count) {
+        Random random = new Random(Long.getLong("rondo.seed", System.nanoTime()));
+        for (int i = 0; i < count; i++) {
+            assertWrittenWithNeighbours(random.nextLong(1L << random.nextInt(1, 40)) / Math.pow(10, random.nextInt(6)));
+        }
+    }
+
+    private static void assertWrittenWithNeighbours(double middle) {
+        for (double value : new double[] {middle, -middle, Math.nextUp(middle)}) {
+            assertEquals(Double.toString(value), text(out -> ValueText.writeDouble(value, out)));
+        }
+    }
+
+    private static String text(Consumer<ByteOutput> writing) {
+        ByteOutput out = new ByteOutput(1);
+        writing.accept(out);
+        return Utf8.decode(out.bytes, 0, out.position);
+    }
+}
