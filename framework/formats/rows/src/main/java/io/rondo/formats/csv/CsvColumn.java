@@ -50,7 +50,7 @@ final class CsvColumn {
         if (bytes[start] == CsvScanner.QUOTE) {
             start++;
             end--;
-            if (ByteScan.indexOf((char) CsvScanner.QUOTE, bytes, start, end) >= 0) {
+            if (scanner.hasDoubledQuotes() && ByteScan.indexOf((char) CsvScanner.QUOTE, bytes, start, end) >= 0) {
                 if (unescaped.length < end - start + TextColumn.PADDING) {
                     unescaped = new byte[end - start + TextColumn.PADDING];
                 }

@@ -50,6 +50,7 @@ final class CsvScanner {
     private int rows;
     private long firstLine = 1;
     private boolean quotedLineFeeds;
+    private boolean doubledQuotes;
 
     /** All bits are set if the next block begins within quotes, and else none. */
     private long open;
@@ -121,6 +122,7 @@ final class CsvScanner {
         separatorCount = 1;
         rows = 0;
         quotedLineFeeds = false;
+        doubledQuotes = false;
         open = 0;
         mayOpen = 1;
         fault = NO_FAULT;
@@ -178,6 +180,7 @@ final class CsvScanner {
         long found = candidates & ~within;
         open = within >> (BLOCK - 1);
         mayOpen = (found | closing) >>> (BLOCK - 1);
+        doubledQuotes |= (closing & quotes >>> 1) != 0 || (closing >>> (BLOCK - 1) != 0 && bytes[at + BLOCK] == QUOTE);
         quotedLineFeeds |= (feeds & within) != 0;
 
         int firstFault = multiline || (feeds & within) == 0 ? NO_FAULT : Long.numberOfTrailingZeros(feeds & within);
@@ -265,6 +268,11 @@ final class CsvScanner {
     int end(int row) {
         int feed = separators[rowStarts[row + 1]];
         return feed > 0 && text.bytes()[feed - 1] == '\r' ? feed - 1 : feed;
+    }
+
+    /** False if no field of the batch has a doubled quote. */
+    boolean hasDoubledQuotes() {
+        return doubledQuotes;
     }
 
     /** The line of the slice in which a row begins, from 1. */
