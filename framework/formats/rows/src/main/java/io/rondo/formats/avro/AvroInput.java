@@ -14,11 +14,6 @@ public final class AvroInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected boolean readsBatches() {
-        return true;
-    }
-
-    @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return new AvroBatches(file, slice, columns);
     }

@@ -18,11 +18,6 @@ public final class CsvInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected boolean readsBatches() {
-        return true;
-    }
-
-    @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return new CsvBatches(file, slice, columns, options);
     }

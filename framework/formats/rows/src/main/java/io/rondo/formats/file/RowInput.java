@@ -23,19 +23,7 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
     }
 
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */
-    protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        throw new UnsupportedOperationException();
-    }
-
-    /** Whether the format implements {@link #batches}, and not {@link #reader}. */
-    protected boolean readsBatches() {
-        return false;
-    }
-
-    /** Like {@link #batches}, for a format that reads single records. */
-    protected SliceReader<Long, R> reader(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        throw new UnsupportedOperationException();
-    }
+    protected abstract SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException;
 
     /** The files of a path in this format. */
     public final Input<Long, R> at(String path) {
@@ -44,14 +32,7 @@ public abstract class RowInput<R> implements InputFormat<Long, R> {
 
     @Override
     public final RecordReader<Long, R> open(InputFile file, FileSlice slice) {
-        if (readsBatches()) {
-            return new BatchedRows<>(this, format, file, slice);
-        }
-        return new CheckedReader<>(
-                format,
-                file,
-                slice,
-                (watched, part) -> reader(watched, part, type.withDefaults(DirectoryColumns.of(part.uri()))));
+        return new BatchedRows<>(this, format, file, slice);
     }
 
     @Override

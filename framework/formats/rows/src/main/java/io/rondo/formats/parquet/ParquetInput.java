@@ -19,11 +19,6 @@ public final class ParquetInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected boolean readsBatches() {
-        return true;
-    }
-
-    @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return new ParquetBatches(file, slice, columns, filter);
     }
