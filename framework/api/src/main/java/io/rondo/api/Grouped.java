@@ -87,6 +87,34 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** One result for each group, whose values can be iterated over once. */
     <R> Dataset<K, R> mapGroups(Function1<Iterable<V>, R> function);
 
+    /**
+     * A result for each value of a sorted group and its place there, from 1. Like the next four steps, it follows
+     * {@link #sortedBy}, starts afresh where {@link #splitWhen} cuts, and takes groups that do not fit into memory.
+     */
+    <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result);
+
+    /** Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4. */
+    <R> Dataset<K, R> rank(Function2<? super V, Long, R> result);
+
+    /** Like {@link #rank}, without gaps: 1, 2, 2, 3. */
+    <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result);
+
+    /**
+     * A result for each value of a sorted group and an earlier one, or null if there is none. For a later one, as with
+     * {@code lead} in SQL, sort the other way.
+     *
+     * @param distance 1 for the value just before, or more; so many values must fit into a task's memory
+     */
+    <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result);
+
+    /**
+     * A result for each value of a sorted group and the aggregate of all values up to and including it, such as a
+     * running total. Values that sort alike are added one by one, as with {@code ROWS UNBOUNDED PRECEDING} in SQL.
+     *
+     * @param aggregate any but a percentile or an exact distinct count; {@link Aggregates#fold} makes one of your own
+     */
+    <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result);
+
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
     @Override
     Dataset<K, V> fold(Combiner<V> fold);

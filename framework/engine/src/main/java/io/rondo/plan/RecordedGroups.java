@@ -192,6 +192,31 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     }
 
     @Override
+    public <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
+        return new WindowSteps("rowNumber", use(), result).rowNumber();
+    }
+
+    @Override
+    public <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
+        return new WindowSteps("rank", use(), result).rank(false);
+    }
+
+    @Override
+    public <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result) {
+        return new WindowSteps("denseRank", use(), result).rank(true);
+    }
+
+    @Override
+    public <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
+        return new WindowSteps("lag", use(), result).lag(distance);
+    }
+
+    @Override
+    public <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result) {
+        return new WindowSteps("running", use(), result).running(aggregate);
+    }
+
+    @Override
     public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
         DataType[] types = Generics.arguments(type, Reducer.class);
         return reduced(Instances.of(type)::make, type, StepTypes.of(types[2], types[3]), null);

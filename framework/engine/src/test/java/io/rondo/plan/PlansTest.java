@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.rondo.api.Aggregates;
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Grouped;
@@ -78,6 +79,21 @@ class PlansTest {
                         rows -> rows.semiJoin(rows, Long::intValue, count -> count),
                         "semiJoin needs keys of one type, and its functions return different kinds of numbers."
                                 + " Convert one of them, as in order -> (long) order.customer()."),
+                refused(
+                        rows -> rows.byKey().rowNumber(Long::sum),
+                        "rowNumber takes the values of a group in their order, and these have none. Put sortedBy before it."),
+                refused(
+                        rows -> rows.groupBy("city").rank(Long::sum),
+                        "rank must know which values sort alike, and cannot see the components of their keys."
+                                + " Form the groups with groupBy(function).sortedBy(function)."),
+                refused(
+                        rows -> rows.groupBy("city").lag(0, Long::sum),
+                        "lag(0, …): the distance must be at least 1. For a later value, sort the other way."),
+                refused(
+                        rows -> rows.groupBy("city")
+                                .running(Aggregates.median(count -> count), (count, median) -> median),
+                        "running takes no percentile and no exact distinct count, which keep a whole group in memory."
+                                + " Use approximateDistinct, or a reducer."),
                 refused(rows -> rows.combine(ADD).combine(ADD).reduce(SUM), "combine" + ONE_FOLD),
                 refused(
                         rows -> rows.partitionBy(FIRST).partitionBy(FIRST).reduce(SUM),

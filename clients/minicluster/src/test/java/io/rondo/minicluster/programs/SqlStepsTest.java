@@ -2,6 +2,8 @@ package io.rondo.minicluster.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.Aggregate;
+import io.rondo.api.Aggregates;
 import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Null keys, decimals and limits mean what they mean in SQL, on a cluster and in the local runner. */
+/** Null keys, decimals, windows and limits mean what they mean in SQL, on a cluster and in the local runner. */
 @MiniClusterTest(shared = true)
 class SqlStepsTest {
     private static final List<Row> LEFT = rows(null, "", "a", null, "\0", "b", "a");
@@ -196,6 +198,33 @@ class SqlStepsTest {
         assertEquals(
                 List.of("cogroup [0, 3][1, 4]", "count 2", "group [0, 3]", "sorted [0, 3]"),
                 sorted(run(cluster, NullGroups.class, "0")));
+    }
+
+    /** Its functions spoil the arrays that they are given. */
+    static final class Windows implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            var sessions = numbers(plan, 5)
+                    .map(n -> new long[] {n < 3 ? n : 10 * (n - 2) + 1})
+                    .groupBy(cell -> "all")
+                    .sortedBy(cell -> cell[0])
+                    .splitWhen((before, cell) -> before[0] == 2);
+            Aggregate<long[], long[]> sum = Aggregates.fold(cell -> cell, (a, b) -> new long[] {a[0] + b[0]});
+            sessions.lag(1, (cell, before) -> "lag " + spoil(cell) + " " + spoil(before))
+                    .union(sessions.running(sum, (cell, total) -> "sum " + spoil(cell) + " " + spoil(total)))
+                    .write(Text.values(args.get(0)));
+        }
+
+        private static Long spoil(long[] cell) {
+            return cell == null ? null : cell[0]++;
+        }
+    }
+
+    @Test
+    void windowsKeepCopiesAndStartAfreshWhereAGroupIsCut(MiniCluster cluster) throws Exception {
+        assertEquals(
+                "lag 0 null;lag 1 0;lag 2 1;lag 11 null;lag 21 11;sum 0 0;sum 1 1;sum 2 3;sum 11 11;sum 21 32",
+                String.join(";", run(cluster, Windows.class, "0")));
     }
 
     static final class Limits implements Program {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The steps of random programs. Each is written twice: with the API, and on lists. */
@@ -51,6 +52,11 @@ enum RandomStep {
     TOP_OF_GROUP,
     SECONDARY_SORT,
     SESSIONS,
+    ROW_NUMBER,
+    RANK,
+    DENSE_RANK,
+    LAG,
+    RUNNING,
     REDUCER,
     PARTITIONER,
     REDUCERS;
@@ -163,6 +169,12 @@ enum RandomStep {
                         .sortedBy(value -> value)
                         .splitWhen((a, b) -> b - a > 10L * n)
                         .count();
+            case ROW_NUMBER -> rows.byKey().sortedBy(value -> value).rowNumber(Row::mix);
+            case RANK -> rows.byKey().sortedBy(value -> value / 100).rank(Row::mix);
+            case DENSE_RANK ->
+                rows.byKey().sortedByDescending(value -> -value / 100).denseRank(Row::mix);
+            case LAG -> rows.byKey().sortedBy(value -> value).lag(n, Row::mix);
+            case RUNNING -> rows.byKey().sortedBy(value -> value).running(Aggregates.sum(value -> value), Row::mix);
             case REDUCER ->
                 rows.byKey()
                         .reduce(
@@ -234,6 +246,12 @@ enum RandomStep {
                         several(groups, values -> values.stream().limit(n));
                     case SECONDARY_SORT -> each(groups, Row::chain);
                     case SESSIONS -> several(groups, values -> sessions(values, 10L * n));
+                    case ROW_NUMBER -> over(groups, upTo -> (long) upTo.size());
+                    case RANK -> over(groups, upTo -> 1L + hundreds(upTo).indexOf(upTo.get(upTo.size() - 1) / 100));
+                    case DENSE_RANK ->
+                        over(groups, upTo -> hundreds(upTo).stream().distinct().count());
+                    case LAG -> over(groups, upTo -> upTo.size() > n ? upTo.get(upTo.size() - 1 - n) : null);
+                    case RUNNING -> over(groups, Row::sum);
                     case REDUCER -> each(groups, Row::sum).map(row -> new Row(keyOf(row.value(), n), 1));
                 };
         return result.toList();
@@ -271,6 +289,18 @@ enum RandomStep {
     private static Stream<Row> several(Map<String, List<Long>> groups, Function<List<Long>, Stream<Long>> results) {
         return groups.keySet().stream()
                 .flatMap(key -> results.apply(groups.get(key)).map(value -> new Row(key, value)));
+    }
+
+    /** Mixes each value with what the window makes of its group's values up to it. */
+    private static Stream<Row> over(Map<String, List<Long>> groups, Function<List<Long>, Long> window) {
+        return several(
+                groups,
+                values -> IntStream.range(0, values.size())
+                        .mapToObj(at -> Row.mix(values.get(at), window.apply(values.subList(0, at + 1)))));
+    }
+
+    private static List<Long> hundreds(List<Long> values) {
+        return values.stream().map(value -> value / 100).toList();
     }
 
     private static Stream<Long> sessions(List<Long> values, long gap) {
