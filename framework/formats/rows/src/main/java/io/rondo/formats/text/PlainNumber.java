@@ -5,8 +5,11 @@ import java.math.BigDecimal;
 
 /** The last number that was read from a text such as -12.5: an optional minus, digits, and at most one point. */
 final class PlainNumber {
-    /** So many digits stay below 2^64, so an overflow shows in the sign. */
-    private static final int MAX_LENGTH = 19;
+    /** Ten to this power, times five, still fits a long. */
+    private static final int MAX_SCALE = 18;
+
+    /** Any digit may be appended to a number up to this. */
+    private static final long MAX_PREFIX = (Long.MAX_VALUE - 9) / 10;
 
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_NIBBLES = 0xF0F0F0F0F0F0F0F0L;
@@ -17,6 +20,8 @@ final class PlainNumber {
     /** A bit that {@link #POINT} has, and no digit's value. */
     private static final long POINT_BITS = 0x10 * EACH_BYTE;
 
+    private static final int FRACTION_BITS = 52;
+    private static final long HIDDEN_BIT = 1L << FRACTION_BITS;
     private static final long MAX_EXACT_DOUBLE = 1L << 53;
     private static final long MAX_EXACT_FLOAT = 1L << 24;
     private static final int MAX_EXACT_FLOAT_POWER = 10;
@@ -35,7 +40,7 @@ final class PlainNumber {
         int length = end - first;
         return length <= Long.BYTES
                 ? length > 0 && readWord(ByteScan.word(bytes, first), length)
-                : length <= MAX_LENGTH && readBytes(bytes, first, end);
+                : readBytes(bytes, first, end);
     }
 
     /**
@@ -67,7 +72,7 @@ final class PlainNumber {
         int point = -1;
         for (int at = start; at < end; at++) {
             int digit = bytes[at] - '0';
-            if (digit >= 0 && digit <= 9) {
+            if (digit >= 0 && digit <= 9 && value <= MAX_PREFIX) {
                 value = value * 10 + digit;
             } else if (bytes[at] == '.' && point < 0) {
                 point = at;
@@ -77,7 +82,7 @@ final class PlainNumber {
         }
         digits = value;
         scale = point < 0 ? 0 : end - point - 1;
-        return value >= 0;
+        return scale <= MAX_SCALE;
     }
 
     /** Whether the number has no decimals, and a magnitude of at most {@code max}. */
@@ -94,17 +99,38 @@ final class PlainNumber {
         return BigDecimal.valueOf(unscaled(), scale);
     }
 
-    /** Whether digits and power of ten are both exact as doubles. Their quotient is then rounded correctly. */
-    boolean isShortDouble() {
-        return digits <= MAX_EXACT_DOUBLE;
-    }
-
+    /**
+     * The nearest double, or NaN if it takes more work to find. If digits and power of ten are both exact as doubles,
+     * their quotient is rounded correctly.
+     */
     double toDouble() {
-        double magnitude = (double) digits / POWERS_OF_TEN[scale];
+        double quotient = (double) digits / POWERS_OF_TEN[scale];
+        double magnitude = digits <= MAX_EXACT_DOUBLE ? quotient : corrected(quotient);
         return negative ? -magnitude : magnitude;
     }
 
-    /** Like {@link #isShortDouble}. */
+    /**
+     * Corrects a quotient whose digits were rounded too, as those of a double that was printed in full are. It is
+     * {@code mantissa / 2^shift}, and at most two steps off. So {@code digits * 2^shift - mantissa * 10^scale} is at
+     * most twice the power of ten, and comes out exactly although both products overflow. Gives NaN for a tie, next to
+     * a power of two, where the steps change their size, and for a number too large to have a fraction.
+     */
+    private double corrected(double quotient) {
+        int shift = FRACTION_BITS - Math.getExponent(quotient);
+        if (shift < 0) {
+            return Double.NaN;
+        }
+        long bits = Double.doubleToRawLongBits(quotient);
+        long mantissa = (bits & HIDDEN_BIT - 1) | HIDDEN_BIT;
+        long power = (long) POWERS_OF_TEN[scale];
+        long error = (digits << shift) - mantissa * power;
+        long steps = Math.floorDiv(2 * error + power, 2 * power);
+        boolean tie = 2 * error + power == steps * 2 * power;
+        boolean sameStep = mantissa + steps > HIDDEN_BIT && mantissa + steps < 2 * HIDDEN_BIT;
+        return sameStep && !tie ? Double.longBitsToDouble(bits + steps) : Double.NaN;
+    }
+
+    /** Whether digits and power of ten are both exact as floats. */
     boolean isShortFloat() {
         return digits <= MAX_EXACT_FLOAT && scale <= MAX_EXACT_FLOAT_POWER;
     }

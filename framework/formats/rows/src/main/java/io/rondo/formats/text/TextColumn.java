@@ -68,8 +68,10 @@ public final class TextColumn {
     }
 
     private boolean setNumber(int row) {
-        if (route == Route.DOUBLE && number.isShortDouble()) {
-            column.setNumber(row, Double.doubleToRawLongBits(number.toDouble()));
+        if (route == Route.DOUBLE) {
+            double value = number.toDouble();
+            column.setNumber(row, Double.doubleToRawLongBits(value));
+            return !Double.isNaN(value);
         } else if (route == Route.WHOLE && number.isWhole(maxWhole)) {
             column.setNumber(row, number.unscaled());
         } else if (route == Route.DECIMAL) {

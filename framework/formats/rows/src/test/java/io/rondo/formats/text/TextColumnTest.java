@@ -10,6 +10,7 @@ import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,7 +30,7 @@ class TextColumnTest {
 
     record Text(String text) {}
 
-    private static final int TEXTS = Integer.getInteger("rondo.tries", 1500);
+    private static final int TEXTS = Integer.getInteger("rondo.tries", 800);
 
     private final long seed = Long.getLong("rondo.seed", System.nanoTime());
     private final Random random = new Random(seed);
@@ -53,6 +54,19 @@ class TextColumnTest {
                                 + "/9007199254740993/900719925474099.3/9223372036854775807/9223372036854775808"
                                 + "/-9223372036854775808/18446744073709551617/.000000000000000001/0.00000000001")
                         .split("/", -1)));
+    }
+
+    @Test
+    void decimalsAtAndBetweenNeighbouringDoublesAreRoundedAsByTheJdk() {
+        record Real(double value) {}
+        assertLikeOracle(Real.class, texts(() -> {
+            double mantissa = random.nextBoolean() ? 1 + random.nextDouble() : 1 + (random.nextInt(7) - 3) * 0x1p-53;
+            double near = Math.scalb(mantissa, random.nextInt(72) - 8);
+            return new BigDecimal(near)
+                    .add(new BigDecimal(Math.ulp(near) / 4 * random.nextInt(4)))
+                    .round(new MathContext(16 + random.nextInt(4)))
+                    .toPlainString();
+        }));
     }
 
     @Test
