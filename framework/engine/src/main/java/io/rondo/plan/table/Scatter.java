@@ -1,0 +1,79 @@
+package io.rondo.plan.table;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.loop.Shape;
+import java.io.IOException;
+import java.util.Arrays;
+
+/** Cuts rows into chunks by the hashes of their keys, so that equal keys get into one bucket. For one thread. */
+public final class Scatter {
+    /** Takes chunks. The view is valid during the call. */
+    public interface Buckets {
+        void add(int bucket, ByteView chunk) throws IOException;
+    }
+
+    private final Shape keys;
+    private final Chunks chunks;
+    private final int buckets;
+    private final int level;
+    private final int[] batch = new int[Column.BATCH_ROWS];
+    private final long[] hashes = new long[Column.BATCH_ROWS];
+    private int[] bucketOf = {};
+    private int[] sorted = {};
+
+    /**
+     * @param schema begins with the columns of the keys
+     * @param level 0 for a shuffle, and 1 more each time that one of its buckets is cut again
+     */
+    public Scatter(Shape keys, Schema schema, int buckets, int level) {
+        this.keys = keys;
+        this.chunks = new Chunks(schema);
+        this.buckets = buckets;
+        this.level = level;
+    }
+
+    /** Writes the first {@code size} rows, by a counting sort, which keeps their order within a bucket. */
+    public void write(Column[] columns, int size, Buckets target) throws IOException {
+        if (bucketOf.length < size) {
+            bucketOf = new int[size + size / 8];
+            sorted = new int[bucketOf.length];
+        }
+        int[] starts = new int[buckets + 1];
+        for (int from = 0; from < size; from += batch.length) {
+            choose(columns, from, Math.min(batch.length, size - from), starts);
+        }
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            starts[bucket + 1] += starts[bucket];
+        }
+        int[] next = Arrays.copyOf(starts, buckets);
+        for (int from = 0; from < size; from += batch.length) {
+            place(from, Math.min(size, from + batch.length), next);
+        }
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            for (int from = starts[bucket]; from < starts[bucket + 1]; from += Column.BATCH_ROWS) {
+                int count = Math.min(Column.BATCH_ROWS, starts[bucket + 1] - from);
+                target.add(bucket, chunks.encode(columns, sorted, from, count));
+            }
+        }
+    }
+
+    /** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
+    private void choose(Column[] columns, int from, int count, int[] counts) {
+        for (int i = 0; i < count; i++) {
+            batch[i] = from + i;
+        }
+        KeyHashes.hash(keys, columns, batch, count, hashes);
+        for (int i = 0; i < count; i++) {
+            int bucket = (int) ((KeyHashes.mix(hashes[i] + level) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
+            bucketOf[from + i] = bucket;
+            counts[bucket + 1]++;
+        }
+    }
+
+    private void place(int from, int to, int[] next) {
+        for (int row = from; row < to; row++) {
+            sorted[next[bucketOf[row]]++] = row;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.rondo.plan.table;
+
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.Delimited;
+import io.rondo.plan.loop.Shape;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The columns of several shapes side by side, such as those of a key and its value. For one thread. */
+public final class Schema {
+    /** The bytes of an object besides its content. */
+    private static final int OBJECT = 40;
+
+    private final Class<?>[] types;
+    private final List<Delimited<Object>> codecs = new ArrayList<>();
+
+    /** The bytes of a row in the arrays. */
+    private final int arrayBytes;
+
+    /** The columns whose objects count besides. Enums and dates are shared between rows. */
+    private final int[] weighed;
+
+    private final ByteOutput encoded = new ByteOutput(64);
+
+    public Schema(List<Shape> shapes) {
+        List<Class<?>> all = new ArrayList<>();
+        int[] objects = new int[shapes.stream().mapToInt(Shape::width).sum()];
+        int count = 0;
+        int bytes = 0;
+        for (Shape shape : shapes) {
+            for (int i = 0; i < shape.width(); i++) {
+                Class<?> type = shape.columns().get(i);
+                if (shape.components().get(i)) {
+                    bytes += Column.holdsNumbers(type) ? Long.BYTES : Integer.BYTES;
+                    if (!Column.holdsNumbers(type) && !type.isEnum() && type != LocalDate.class) {
+                        objects[count++] = all.size();
+                    }
+                }
+                all.add(type);
+                codecs.add(null);
+            }
+        }
+        this.types = all.toArray(new Class<?>[0]);
+        this.arrayBytes = bytes;
+        this.weighed = Arrays.copyOf(objects, count);
+    }
+
+    /** The columns of two shapes side by side. */
+    public static Column[] concat(Column[] first, Column[] second) {
+        Column[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
+    }
+
+    public int width() {
+        return types.length;
+    }
+
+    Class<?> type(int column) {
+        return types[column];
+    }
+
+    Delimited<Object> codec(int column) {
+        if (codecs.get(column) == null) {
+            codecs.set(column, new Delimited<>(Codecs.value(DataType.of(types[column]))));
+        }
+        return codecs.get(column);
+    }
+
+    /** Whether rows may differ in size. */
+    public boolean varies() {
+        return weighed.length > 0;
+    }
+
+    /**
+     * Estimates the memory of a range of rows. It follows from their values alone, so that a task that runs again
+     * finds its tables full at the same rows.
+     */
+    public long weigh(Column[] columns, int from, int to) {
+        long bytes = (long) arrayBytes * (to - from);
+        for (int column : weighed) {
+            for (int row = from; row < to; row++) {
+                bytes += weigh(column, columns[column].objects[row]);
+            }
+        }
+        return bytes;
+    }
+
+    private long weigh(int column, Object value) {
+        if (value == null) {
+            return 0;
+        } else if (value instanceof String text) {
+            return OBJECT + (long) text.length();
+        }
+        encoded.position = 0;
+        codec(column).write(value, encoded);
+        return OBJECT + 2L * encoded.position;
+    }
+}
