@@ -11,6 +11,7 @@ import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.plan.CounterLimits;
 import io.rondo.plan.CounterNames;
+import io.rondo.plan.loop.Cursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -132,12 +133,18 @@ final class AttemptContext implements TaskContext {
 
     @Override
     public String input() {
-        return input;
+        return isAtRowOfFile() ? (String) attempt.position().cursor().place() : input;
+    }
+
+    /** A batch of records may have been read some time ago. */
+    private boolean isAtRowOfFile() {
+        Cursor cursor = attempt.position().cursor();
+        return cursor.isInBatch() && cursor.offset() != Cursor.BY_KEY;
     }
 
     @Override
     public long inputOffset() {
-        return inputOffset;
+        return isAtRowOfFile() ? attempt.position().cursor().offset() : inputOffset;
     }
 
     /** A copy of the counters. */

@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.shuffle.BroadcastTable;
-import io.rondo.plan.stage.Shuffle;
 import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -14,21 +12,26 @@ import java.util.concurrent.locks.ReentrantLock;
  * that no attempt uses is dropped when memory is short. Thread-safe.
  */
 final class BroadcastTables {
-    private final Map<Integer, Slot> slots = new ConcurrentHashMap<>();
+    private final Map<Key, Slot> slots = new ConcurrentHashMap<>();
+
+    private record Key(int number, Class<?> type) {}
 
     private static final class Slot {
         private final ReentrantLock lock = new ReentrantLock();
-        private SoftReference<BroadcastTable> table = new SoftReference<>(null);
+        private SoftReference<Object> table = new SoftReference<>(null);
     }
 
-    /** @param waiting called each second while another attempt loads the table */
-    BroadcastTable get(Shuffle shuffle, Callable<BroadcastTable> load, Runnable waiting) throws Exception {
-        Slot slot = slots.computeIfAbsent(shuffle.id(), id -> new Slot());
+    /**
+     * @param number tells the job's tables of one type apart
+     * @param waiting called each second while another attempt loads the table
+     */
+    <T> T get(int number, Class<T> type, Callable<T> load, Runnable waiting) throws Exception {
+        Slot slot = slots.computeIfAbsent(new Key(number, type), key -> new Slot());
         while (!slot.lock.tryLock(1, TimeUnit.SECONDS)) {
             waiting.run();
         }
         try {
-            BroadcastTable table = slot.table.get();
+            T table = type.cast(slot.table.get());
             if (table == null) {
                 table = load.call();
                 slot.table = new SoftReference<>(table);

@@ -117,7 +117,8 @@ final class FailureReports {
                 || Arrays.stream(e.getStackTrace())
                         .filter(frame -> !isJava(frame))
                         .limit(1)
-                        .anyMatch(frame -> frame.getClassName().startsWith("io.rondo.plan.task."));
+                        .anyMatch(frame -> frame.getClassName().startsWith("io.rondo.plan.task.")
+                                || frame.getClassName().startsWith("io.rondo.plan.table."));
     }
 
     /** Whether user code threw the exception outside of {@link UserCode#call}: in a format, codec or partitioner. */

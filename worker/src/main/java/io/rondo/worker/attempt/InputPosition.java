@@ -1,18 +1,22 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.text.Excerpt;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.loop.Cursor;
 
 /**
  * Where in its input an attempt is, for error messages. It is updated for every record, so the text is made only on
  * request.
  */
-public final class InputPosition {
+public final class InputPosition implements Cursor.Origins {
     private static final int MAX = 200;
 
+    private final Cursor cursor = new Cursor(this);
     private String uri;
     private long offset;
     private Object key;
     private Object failedKey;
+    private String kept;
     private long changes;
     private boolean inBytes = true;
 
@@ -39,9 +43,31 @@ public final class InputPosition {
         failedKey = failedKey == null ? recordKey : failedKey;
     }
 
-    /** How often the position has changed. */
+    /** Stands at a row while steps work on a batch, and at this position otherwise. */
+    Cursor cursor() {
+        return cursor;
+    }
+
+    @Override
+    public Object place(int row) {
+        return uri != null ? uri : key;
+    }
+
+    @Override
+    public long offset(int row) {
+        return uri != null ? offset : Cursor.BY_KEY;
+    }
+
+    /** Takes over the position of the cursor after a failure, while its batch can still tell it. */
+    void keepCursor() {
+        if (cursor.isInBatch() && kept == null) {
+            kept = describe(cursor.place(), cursor.offset());
+        }
+    }
+
+    /** A number that changes with the position. */
     long changes() {
-        return changes;
+        return changes * Column.BATCH_ROWS + cursor.row;
     }
 
     /** Clears the position, since the attempt is outside of a record or group. */
@@ -55,10 +81,14 @@ public final class InputPosition {
         if (failedKey != null) {
             return "the join of key " + shortened(failedKey);
         }
-        if (uri != null) {
-            return "input " + uri + (inBytes ? ", record at byte offset " : ", record ") + offset;
+        return kept != null ? kept : describe(place(0), offset(0));
+    }
+
+    private String describe(Object place, long at) {
+        if (at != Cursor.BY_KEY) {
+            return "input " + place + (inBytes ? ", record at byte offset " : ", record ") + at;
         }
-        return key == null ? "" : "the group of key " + shortened(key);
+        return place == null ? "" : "the group of key " + shortened(place);
     }
 
     /** A user's {@code toString} may fail too, and must not hide the original failure. */

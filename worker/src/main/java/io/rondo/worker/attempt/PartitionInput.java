@@ -16,6 +16,9 @@ import java.util.Map;
 
 /** The input of a reduce task or a planning task: the merged segments of its partition. */
 final class PartitionInput implements TaskInput {
+    static final String RECORDS = "rondo.reduce-input-records";
+    static final String GROUPS = "rondo.reduce-input-groups";
+
     /** Progress is reported after this many groups, or records if there is no reducer. */
     private static final int STRIDE = 64;
 
@@ -87,13 +90,14 @@ final class PartitionInput implements TaskInput {
                     progress(input.keys(), input.records());
                 }
             } catch (UserCode.Failed | RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
-                attempt.position().group(input.lastKeyRead());
+                attempt.position().group(receive.shuffle().inChunks() ? null : input.lastKeyRead());
                 throw e;
             }
         }
     }
 
     private void accept(Object key, Object value, Pipeline pipeline) throws Exception {
+        attempt.position().group(receive.shuffle().inChunks() ? null : key);
         try {
             shape.requirePartition(attempt.id().task(), key);
             pipeline.accept(key, value);
@@ -114,7 +118,7 @@ final class PartitionInput implements TaskInput {
     @Override
     public void count(Map<String, Long> counters) {
         counters.put("rondo.reduce-input-bytes", read.bytes());
-        counters.put("rondo.reduce-input-groups", groups);
-        counters.put("rondo.reduce-input-records", records);
+        counters.put(GROUPS, groups);
+        counters.put(RECORDS, records);
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.merge.ReduceInput;
@@ -9,6 +10,7 @@ import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
+import io.rondo.plan.operator.BatchHost;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.ShuffleShape;
 import io.rondo.plan.stage.Shuffle;
@@ -83,23 +85,32 @@ final class ShuffleInputs implements AutoCloseable {
     }
 
     /** Loads all partitions of a shuffle. */
-    BroadcastTable table(Shuffle shuffle) throws IOException, InterruptedException {
+    BroadcastTable table(Shuffle shuffle) throws Exception {
         BroadcastTable.Builder table = new BroadcastTable.Builder();
-        for (Stage sender : graph.senders(shuffle)) {
-            for (int partition = 0; partition < shuffle.partitions(); partition++) {
-                for (SegmentSource source : fetch(sender, shuffle, partition, more -> reportFetched(fetched))) {
-                    load(source, table);
-                }
-            }
-        }
+        readAll(shuffle, (key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
         return table.build();
     }
 
-    private void load(SegmentSource source, BroadcastTable.Builder table) throws IOException {
+    /** Reads all partitions of a shuffle. Each key begins at index 0 of its array. */
+    void readAll(Shuffle shuffle, BatchHost.Visitor visitor) throws Exception {
+        for (Stage sender : graph.senders(shuffle)) {
+            for (int partition = 0; partition < shuffle.partitions(); partition++) {
+                for (SegmentSource source : fetch(sender, shuffle, partition, more -> reportFetched(fetched))) {
+                    read(source, visitor);
+                }
+            }
+        }
+    }
+
+    private void read(SegmentSource source, BatchHost.Visitor visitor) throws Exception {
+        ByteView key = new ByteView();
+        ByteView value = new ByteView();
         try (SegmentCursor record = new SegmentCursor(source)) {
             while (record.next()) {
                 attempt.checkCancelled();
-                table.add(record.key, record.keyLength, record.valueBytes(), record.valueOffset, record.valueLength);
+                visitor.accept(
+                        key.set(record.key, 0, record.keyLength),
+                        value.set(record.valueBytes(), record.valueOffset, record.valueLength));
             }
         }
     }

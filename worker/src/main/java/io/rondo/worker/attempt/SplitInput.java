@@ -5,8 +5,11 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.batch.BatchReader;
+import io.rondo.plan.batch.Column;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
+import io.rondo.plan.operator.BatchSource;
 import io.rondo.plan.task.Pipeline;
 import java.util.Map;
 
@@ -38,6 +41,9 @@ final class SplitInput implements TaskInput {
     public void feed(Pipeline pipeline) throws Exception {
         AttemptContext context = task.context();
         try (reader) {
+            if (pipeline.source().isPresent()) {
+                feed(pipeline.source().get());
+            }
             while (next()) {
                 context.setPosition(reader.input(), reader.offset());
                 try {
@@ -51,6 +57,28 @@ final class SplitInput implements TaskInput {
             }
         }
         task.check();
+    }
+
+    private void feed(BatchSource source) throws Exception {
+        int[] rows = new int[Column.BATCH_ROWS];
+        for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
+            WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
+            source.begin(batches, reader.input());
+            for (int count; (count = batches.nextBatch(rows)) >= 0; ) {
+                task.context().setPosition(reader.input(), reader.offset());
+                try {
+                    source.accept(rows, count);
+                } catch (Exception | Error e) {
+                    if (batches.failure() != null) {
+                        attempt.position().cursor().leave();
+                        throw batches.failure();
+                    }
+                    throw task.failure(e);
+                }
+                records += count;
+                attempt.reportProgress(reader.fraction(), task::counters);
+            }
+        }
     }
 
     /**

@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.operator.BatchHost;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -51,6 +52,7 @@ final class TaskAttempt implements TaskHost {
     private final ShuffleInputs shuffles;
     private final AttemptOutputs outputs;
     private final AttemptContext context;
+    private final AttemptBatches batches;
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
@@ -72,6 +74,7 @@ final class TaskAttempt implements TaskHost {
         this.outputs =
                 new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
         this.context = new AttemptContext(attempt, code, outputs, services.storages());
+        this.batches = new AttemptBatches(this, shuffles, code.tables());
     }
 
     Report run() throws Exception {
@@ -102,7 +105,7 @@ final class TaskAttempt implements TaskHost {
             UserCode.call(this::check, pipeline::setup);
             input.feed(pipeline);
             attempt.position().clear();
-            UserCode.call(this::check, pipeline::cleanup);
+            UserCode.call(this::checkAfterSteps, pipeline::cleanup);
             context.check();
             return stage.kind() == Stage.Kind.PLAN ? planned(pipeline.choice(Choice.MAX_BYTES)) : finish(file);
         }
@@ -135,7 +138,7 @@ final class TaskAttempt implements TaskHost {
         MapOutput output = stage.sends().isEmpty() ? null : file.finish();
         Map<String, Long> counters = counters();
         if (output != null) {
-            counters.put("rondo.map-output-records", records(sent));
+            counters.put("rondo.map-output-records", records(sent) + batches.offered());
             counters.put("rondo.map-output-bytes", output.length());
             countShuffles(output, counters);
         }
@@ -157,7 +160,7 @@ final class TaskAttempt implements TaskHost {
         for (int i = 0; i < Math.min(stage.sends().size(), ShuffleCounters.MAX_SHUFFLES); i++) {
             Shuffle shuffle = stage.sends().get(i);
             int first = stage.firstSegment(shuffle);
-            long records = 0;
+            long records = batches.travelling(shuffle);
             long bytes = 0;
             for (MapOutput.Segment segment : output.segments().subList(first, first + shuffle.partitions())) {
                 records += segment.records();
@@ -186,8 +189,14 @@ final class TaskAttempt implements TaskHost {
 
     /** The exception to throw when the pipeline has thrown one: an earlier failure of the engine comes first. */
     Exception failure(Throwable e) throws IOException {
-        check();
+        checkAfterSteps();
         return UserCode.failure(e);
+    }
+
+    /** If the steps have failed, the cursor still stands at the row. */
+    private void checkAfterSteps() throws IOException {
+        attempt.position().keepCursor();
+        check();
     }
 
     /** Throws an earlier failure to read or write a record, even if user code caught it. */
@@ -209,7 +218,13 @@ final class TaskAttempt implements TaskHost {
         Map<String, Long> counters = context.counts();
         counters.putAll(attempt.times());
         input.count(counters);
+        batches.countInput(counters);
         return counters;
+    }
+
+    /** Takes memory until the attempt ends. */
+    void reserve(long bytes) {
+        memory.need(bytes);
     }
 
     /**
@@ -276,7 +291,13 @@ final class TaskAttempt implements TaskHost {
 
     @Override
     public BroadcastTable table(Shuffle shuffle) throws Exception {
-        return code.tables().get(shuffle, () -> shuffles.table(shuffle), attempt::checkCancelled);
+        return code.tables()
+                .get(shuffle.id(), BroadcastTable.class, () -> shuffles.table(shuffle), attempt::checkCancelled);
+    }
+
+    @Override
+    public Optional<BatchHost> batchHost() {
+        return Optional.of(batches);
     }
 
     @Override

@@ -37,14 +37,24 @@ public final class JobPlanner {
     private final Function<String, Storage> storages;
     private final PathResolution paths;
     private final boolean checksOutputs;
+    private final boolean plain;
 
     /** @param storages finds the storage of a URI */
     public JobPlanner(Function<String, Storage> storages, PathResolution paths) {
-        this(storages, paths, true);
+        this(storages, paths, true, false);
     }
 
-    /** @param checksOutputs false if results stay in memory, so that an output may exist or be an input */
+    /**
+     * For an engine whose tasks take single records only.
+     *
+     * @param checksOutputs false if results stay in memory, so that an output may exist or be an input
+     */
     public JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs) {
+        this(storages, paths, checksOutputs, true);
+    }
+
+    private JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs, boolean plain) {
+        this.plain = plain;
         this.storages = storages;
         this.paths = paths;
         this.checksOutputs = checksOutputs;
@@ -117,12 +127,15 @@ public final class JobPlanner {
         if (foldBuffer == 0 && paths.local()) {
             foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
         }
+        long batchThreshold = plain ? Long.MAX_VALUE : bytes(SettingKey.BATCH_THRESHOLD, request);
         KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         try {
             return StageGraph.of(
                     plan,
-                    sampler.withRanges(plan, SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer)));
+                    sampler.withRanges(
+                            plan,
+                            SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, batchThreshold)));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }

@@ -6,6 +6,7 @@ import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.stage.JobSizes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -34,9 +35,15 @@ public final class SizeEstimates {
      * The sizes of a job, without key ranges.
      *
      * @param splits of each input
+     * @param batchThreshold the bytes of input from which tasks work on batches
      */
     public static JobSizes of(
-            JobPlan plan, List<List<InputSplit>> splits, ReducerCount reducers, long broadcastLimit, long foldBuffer) {
+            JobPlan plan,
+            List<List<InputSplit>> splits,
+            ReducerCount reducers,
+            long broadcastLimit,
+            long foldBuffer,
+            long batchThreshold) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -61,7 +68,8 @@ public final class SizeEstimates {
                 steps,
                 broadcastLimit,
                 (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)),
-                MERGE_WIDTH);
+                MERGE_WIDTH,
+                Arrays.stream(inputBytes).sum() >= batchThreshold);
     }
 
     /** The fold buffer of tasks that run in this process. */

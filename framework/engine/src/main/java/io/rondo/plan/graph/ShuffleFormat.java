@@ -28,7 +28,8 @@ public record ShuffleFormat(
         return isHashed() && other.isHashed() && keys.name().equals(other.keys.name());
     }
 
-    private boolean isHashed() {
+    /** Whether the hash of a key chooses its partition. */
+    public boolean isHashed() {
         return partitioner.isEmpty() && !totalOrder;
     }
 

@@ -5,6 +5,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.batch.BatchReader;
 import java.io.IOException;
 import java.util.Iterator;
 
@@ -33,16 +34,30 @@ final class SlicesReader implements SplitReader {
     }
 
     private boolean nextInLaterSlice() throws Exception {
-        do {
-            bytesBefore += reader == null ? 0 : slice.length();
-            close();
-            if (!slices.hasNext()) {
-                return false;
+        while (openNextSlice()) {
+            if (reader.next()) {
+                return true;
             }
-            slice = slices.next();
-            file = files.open(slice);
-            reader = format.open(file, slice);
-        } while (!reader.next());
+        }
+        return false;
+    }
+
+    @Override
+    public BatchReader nextInBatches(Class<?> rowClass) throws IOException {
+        return openNextSlice() && reader instanceof BatchReader batches && batches.rowClass() == rowClass
+                ? batches
+                : null;
+    }
+
+    private boolean openNextSlice() throws IOException {
+        bytesBefore += reader == null ? 0 : slice.length();
+        close();
+        if (!slices.hasNext()) {
+            return false;
+        }
+        slice = slices.next();
+        file = files.open(slice);
+        reader = format.open(file, slice);
         return true;
     }
 

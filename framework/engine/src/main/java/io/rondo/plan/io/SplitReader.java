@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import java.io.IOException;
@@ -26,6 +27,14 @@ public interface SplitReader extends RecordReader<Object, Object> {
         return input.files().isPresent()
                 ? new SlicesReader(input.files().get().format(), split, files)
                 : new SourceReader(input.source().orElseThrow(), split.ofSource());
+    }
+
+    /**
+     * Opens the next slice, and returns its reader if that has batches of this class. After null, {@link #next} gives
+     * the records that are left.
+     */
+    default BatchReader nextInBatches(Class<?> rowClass) throws Exception {
+        return null;
     }
 
     /** The URI of the current file, or the names of source and split. */

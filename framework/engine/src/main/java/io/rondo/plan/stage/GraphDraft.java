@@ -76,7 +76,15 @@ final class GraphDraft {
             int partitions,
             List<byte[]> boundaries,
             int planner) {
-        Shuffle shuffle = new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner);
+        return send(step, records, new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner, 0));
+    }
+
+    /** Sends records to a shuffle that does not sort them. */
+    Shuffle sendInChunks(Step step, PlacedOperator records, int partitions) {
+        return send(step, records, Shuffle.inChunks(senders.size(), step.id(), partitions));
+    }
+
+    private Shuffle send(Step step, PlacedOperator records, Shuffle shuffle) {
         senders.add(add(step, new Operation.Send(shuffle), records).stages());
         for (StageDraft stage : records.stages()) {
             stage.sends.put(shuffle.id(), shuffle);
@@ -92,7 +100,8 @@ final class GraphDraft {
     PlacedOperator receive(Step step, Operation.Receive receive, Stage.Kind kind) {
         PlacedOperator head = begin(step, receive, kind, receive.shuffle().partitions());
         read(head, receive.shuffle());
-        return head.sortedAs(receive.code() == Action.Code.KEEPS_KEYS ? receive.shuffle() : null);
+        return head.sortedAs(
+                receive.code() == Action.Code.KEEPS_KEYS && !receive.shuffle().inChunks() ? receive.shuffle() : null);
     }
 
     private static Operation.Receive passing(Shuffle shuffle) {

@@ -13,9 +13,15 @@ import java.util.List;
  * @param broadcastLimit the largest side of a join that is sent to every task, in bytes of its table
  * @param foldBuffer the bytes of keys that a task folds in memory before it spills; it decides which values meet first
  * @param mergeWidth the number of spills or segments that are folded at once, for the same reason
+ * @param batches whether tasks work on batches of columns where they can
  */
 public record JobSizes(
-        List<Integer> splits, List<StepSize> steps, long broadcastLimit, int foldBuffer, int mergeWidth) {
+        List<Integer> splits,
+        List<StepSize> steps,
+        long broadcastLimit,
+        int foldBuffer,
+        int mergeWidth,
+        boolean batches) {
     /**
      * @param bytes a rough estimate of what the step leaves
      * @param partitions of a shuffle at this step, unless the program gives their number
@@ -27,7 +33,7 @@ public record JobSizes(
     public JobSizes with(int step, List<byte[]> boundaries) {
         List<StepSize> changed = new ArrayList<>(steps);
         changed.set(step, new StepSize(steps.get(step).bytes, steps.get(step).partitions, boundaries));
-        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth);
+        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth, batches);
     }
 
     /** The number of partitions of a step's shuffle. */

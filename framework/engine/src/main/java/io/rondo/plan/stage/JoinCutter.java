@@ -4,6 +4,7 @@ import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
+import java.util.Optional;
 
 /**
  * Places one join. The left side is streamed, and is the one that is estimated to be larger. The first of these that is
@@ -16,16 +17,21 @@ import io.rondo.plan.graph.Step;
  *   <li>The right side is sorted already: its stage merges the left side in.
  *   <li>Both sides are shuffled, and a new stage merges them.
  * </ol>
+ *
+ * In a job that works on batches, sides that are shuffled for this join are not sorted unless a later step sees their order.
+ * They are joined by hash tables instead.
  */
 final class JoinCutter {
     private final GraphDraft graph;
     private final JobSizes sizes;
+    private final Optional<Layouts> layouts;
     private final Step step;
     private final int partitions;
 
-    JoinCutter(GraphDraft graph, JobSizes sizes, Step step) {
+    JoinCutter(GraphDraft graph, JobSizes sizes, Optional<Layouts> layouts, Step step) {
         this.graph = graph;
         this.sizes = sizes;
+        this.layouts = layouts;
         this.step = step;
         this.partitions = sizes.steps().get(step.id()).partitions();
     }
@@ -54,7 +60,19 @@ final class JoinCutter {
                 return merge(join.swapped(), right, left);
             }
         }
-        return merge(join, shuffled(join, left), right);
+        return isUnsorted(join)
+                ? byBuckets(join, left, graph.sendInChunks(step, right, partitions))
+                : merge(join, shuffled(join, left), right);
+    }
+
+    private boolean isUnsorted(Action.Join join) {
+        return layouts.isPresent() && layouts.get().joinsUnsorted(step, join);
+    }
+
+    private PlacedOperator byBuckets(Action.Join join, PlacedOperator left, Shuffle right) {
+        PlacedOperator received = graph.receive(step, graph.sendInChunks(step, left, partitions));
+        graph.read(received, right);
+        return graph.add(step, new Operation.BucketJoin(join, right), received);
     }
 
     /**
@@ -80,16 +98,21 @@ final class JoinCutter {
         return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
     }
 
-    /** Adds both a broadcast join and a sort-merge join, and the planning stage that chooses one of them. */
+    /** Adds both a broadcast join and one that shuffles the left side, and the planning stage that chooses one of them. */
     private PlacedOperator adaptive(Action.Join join, PlacedOperator left, PlacedOperator right) {
-        Shuffle table = graph.send(step, right, join.right(), partitions); // a merge takes the same shuffle
-        PlacedOperator planner = graph.plan(
-                step, graph.add(step, new Operation.Measure(join.right()), right), new Operation.ChooseJoin());
+        // Both ways take the same shuffle of the right side.
+        Shuffle table = isUnsorted(join)
+                ? graph.sendInChunks(step, right, partitions)
+                : graph.send(step, right, join.right(), partitions);
+        PlacedOperator planner =
+                graph.plan(step, graph.add(step, new Operation.Measure(table), right), new Operation.ChooseJoin());
         left.await(planner.stages());
         left.await(right.stages());
         PlacedOperator hashed =
                 graph.add(step, new Operation.HashJoin(join, table), when(planner, JoinStrategy.BROADCAST, left));
-        PlacedOperator merged = merge(join, shuffled(join, when(planner, JoinStrategy.SORT_MERGE, left)), right);
+        PlacedOperator sent = when(planner, JoinStrategy.SORT_MERGE, left);
+        PlacedOperator merged =
+                table.inChunks() ? byBuckets(join, sent, table) : merge(join, shuffled(join, sent), right);
         merged.await(planner.stages());
         merged.stages().forEach(stage -> stage.planner = planner.operator());
         return graph.add(step, new Operation.Union(), hashed, merged);

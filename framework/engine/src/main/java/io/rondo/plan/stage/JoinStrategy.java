@@ -2,7 +2,7 @@ package io.rondo.plan.stage;
 
 /** How a join runs. A planning task's choice stores the ordinal. */
 public enum JoinStrategy {
-    /** Both sides are shuffled, and a stage of its own merges them. */
+    /** Both sides are shuffled, and a stage of its own merges them, or joins their buckets. */
     SORT_MERGE,
     /** The small side goes to every task of the other, which is not shuffled. */
     BROADCAST;

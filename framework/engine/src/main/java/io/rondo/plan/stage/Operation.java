@@ -43,6 +43,9 @@ public sealed interface Operation {
      */
     record MergeJoin(Action.Join join, Shuffle right) implements Operation {}
 
+    /** Joins the task's partitions of two shuffles that are in chunks, one bucket after the other. */
+    record BucketJoin(Action.Join join, Shuffle right) implements Operation {}
+
     /** Makes each record a pair, for a shuffle that holds the records until a later stage, in their order. */
     record Pack(int partitions) implements Operation {}
 
@@ -50,7 +53,7 @@ public sealed interface Operation {
     record Unpack() implements Operation {}
 
     /** Emits the size that the task's records would have in a table, for {@link ChooseJoin}. */
-    record Measure(ShuffleFormat format) implements Operation {}
+    record Measure(Shuffle table) implements Operation {}
 
     /** Emits a sample of the task's keys, for {@link ChooseRanges}. */
     record Sample(ShuffleFormat format, int partitions) implements Operation {}

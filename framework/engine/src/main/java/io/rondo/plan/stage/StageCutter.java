@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 final class StageCutter {
     private final JobPlan plan;
     private final JobSizes sizes;
+    private final Optional<Layouts> layouts;
     private final GraphDraft graph = new GraphDraft();
     private final Map<Integer, Shuffle> lookups = new TreeMap<>();
     /** The operator that leaves each step's records. */
@@ -30,6 +32,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
+        this.layouts = sizes.batches() ? Optional.of(new Layouts(plan)) : Optional.empty();
         this.results = new PlacedOperator[plan.steps().size()];
     }
 
@@ -41,7 +44,7 @@ final class StageCutter {
                 results[step.id()] = place(step);
             }
         }
-        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups);
+        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups, layouts);
     }
 
     private PlacedOperator place(Step step) {
@@ -59,7 +62,8 @@ final class StageCutter {
         } else if (action instanceof Action.Gather gather) {
             return gather(step, gather);
         } else if (action instanceof Action.Join join) {
-            PlacedOperator joined = new JoinCutter(graph, sizes, step).place(join, input(step, 0), input(step, 1));
+            PlacedOperator joined =
+                    new JoinCutter(graph, sizes, layouts, step).place(join, input(step, 0), input(step, 1));
             joined.await(tables(step));
             return joined;
         } else if (action instanceof Action.Broadcast broadcast) {
@@ -159,9 +163,14 @@ final class StageCutter {
         ShuffleFormat format = gather.format();
         int partitions = sizes.partitions(step.id(), format);
         PlacedOperator input = format.callsFunctions() ? withLookups(step, format::pairs) : input(step, 0);
-        Shuffle shuffle = format.totalOrder() && partitions > 1
-                ? sendInRanges(step, input, format, partitions)
-                : graph.send(step, input, format, partitions);
+        Shuffle shuffle;
+        if (layouts.isPresent() && layouts.get().foldsUnsorted(step, gather)) {
+            shuffle = graph.sendInChunks(step, input, partitions);
+        } else if (format.totalOrder() && partitions > 1) {
+            shuffle = sendInRanges(step, input, format, partitions);
+        } else {
+            shuffle = graph.send(step, input, format, partitions);
+        }
         PlacedOperator received =
                 graph.receive(step, new Operation.Receive(shuffle, gather.reducer(), gather.code()), Stage.Kind.REDUCE);
         received.await(tables(step));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -12,9 +13,15 @@ import java.util.function.Predicate;
  * the plan.
  *
  * @param lookups the shuffles that hold the records of lookups, by the steps that made them
+ * @param layouts empty if tasks take single records only
  */
 public record StageGraph(
-        JobPlan plan, JobSizes sizes, List<Stage> stages, List<Operator> operators, Map<Integer, Shuffle> lookups) {
+        JobPlan plan,
+        JobSizes sizes,
+        List<Stage> stages,
+        List<Operator> operators,
+        Map<Integer, Shuffle> lookups,
+        Optional<Layouts> layouts) {
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
     public static StageGraph of(JobPlan plan, JobSizes sizes) {
         return new StageCutter(plan, sizes).cut();

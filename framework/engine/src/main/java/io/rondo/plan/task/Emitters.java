@@ -7,6 +7,7 @@ import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.graph.StepTypes;
+import io.rondo.plan.local.Unchecked;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

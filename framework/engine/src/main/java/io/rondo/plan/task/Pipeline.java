@@ -5,10 +5,16 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.codec.Pair;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.StepTypes;
+import io.rondo.plan.operator.BatchPipeline;
+import io.rondo.plan.operator.BatchPipeline.Link;
+import io.rondo.plan.operator.BatchSource;
 import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.JoinStrategy;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Operator;
@@ -20,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,10 +51,12 @@ public final class Pipeline implements AutoCloseable {
     /** Null if the task takes single records. */
     private final Reducer<Object, Object, Object, Object> reducer;
 
+    /** Null if the task takes single records only. */
+    private final BatchPipeline batches;
+
+    private final Optional<BatchSource> source;
     private final Emitter<Object, Object> first;
     private Planning planning;
-
-    private record Link(Mapper<Object, Object, Object, Object> mapper, Emitter<Object, Object> out) {}
 
     /** Connects a task's operators, and gets their tables, partitions and outputs from the host. */
     public Pipeline(StageGraph graph, Stage stage, int task, TaskHost host) throws Exception {
@@ -64,7 +73,14 @@ public final class Pipeline implements AutoCloseable {
         Operation.Receive receive = head.operation() instanceof Operation.Receive one ? one : null;
         this.reducer =
                 receive == null ? null : receive.reducer().map(Supplier::get).orElse(null);
-        this.first = output(head, receive != null && receive.code() == Action.Code.USER);
+        this.batches = graph.layouts()
+                .flatMap(layouts -> host.batchHost())
+                .map(batchHost -> new BatchPipeline(graph, stage, batchHost, new Singles()))
+                .orElse(null);
+        this.source = batches != null && receive == null ? batches.source(head) : Optional.empty();
+        this.first = receive != null && receive.shuffle().inChunks()
+                ? batches.receiver(head)
+                : output(head, receive != null && receive.code() == Action.Code.USER);
         lookups.addAll(head.step().lookups());
         graph.plan().binding().bind(host.context());
         for (int lookup : lookups) {
@@ -91,7 +107,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * The emitter for an operator's records. Consumers that only encode a record get it first. Of the others, the last
+     * The emitter for an operator's records. Consumers that only encode a record, or take it apart, get it first. Of the others, the last
      * gets the record itself and the rest get copies, so that none sees what another has changed.
      *
      * @param ofUser whether the user's code emits, which may use a record again and catch exceptions
@@ -101,8 +117,14 @@ public final class Pipeline implements AutoCloseable {
         List<Emitter<Object, Object>> mappers = new ArrayList<>();
         boolean onlyHost = true;
         for (Operator consumer : consumers(operator)) {
-            (consumer.operation().onlyEncodes() ? all : mappers).add(input(consumer));
-            onlyHost &= !links.containsKey(consumer.id());
+            Optional<Emitter<Object, Object>> collector =
+                    batches == null ? Optional.empty() : batches.collector(consumer);
+            if (collector.isPresent()) {
+                all.add(collector.get());
+            } else {
+                (consumer.operation().onlyEncodes() ? all : mappers).add(input(consumer));
+                onlyHost &= !links.containsKey(consumer.id());
+            }
         }
         for (int i = 0; i < mappers.size(); i++) {
             boolean copy = ofUser || i < mappers.size() - 1;
@@ -130,6 +152,9 @@ public final class Pipeline implements AutoCloseable {
                 boolean passes =
                         next.operation() instanceof Operation.Union || next.operation() instanceof Operation.When;
                 all.addAll(passes ? consumers(next) : List.of(next));
+                if (!passes) {
+                    lookups.addAll(next.step().lookups());
+                }
             }
         }
         return all;
@@ -143,7 +168,6 @@ public final class Pipeline implements AutoCloseable {
     /** The emitter that gives records to an operator. */
     private Emitter<Object, Object> input(Operator operator) throws Exception {
         if (!inputs.containsKey(operator.id())) {
-            lookups.addAll(operator.step().lookups());
             inputs.put(operator.id(), open(operator));
         }
         return inputs.get(operator.id());
@@ -162,7 +186,7 @@ public final class Pipeline implements AutoCloseable {
         boolean ofUser = operation instanceof Operation.Each each && each.each().code() == Action.Code.USER;
         Link link = new Link(mapper(operation, operator.step().types()), output(operator, ofUser));
         links.put(operator.id(), link);
-        return Emitters.through(link.mapper, link.out);
+        return Emitters.through(link.mapper(), link.out());
     }
 
     private Mapper<Object, Object, Object, Object> mapper(Operation operation, StepTypes types) throws Exception {
@@ -173,7 +197,7 @@ public final class Pipeline implements AutoCloseable {
         } else if (operation instanceof Operation.MergeJoin join) {
             return new MergeJoin(join.join(), host.partition(join.right()), host);
         } else if (operation instanceof Operation.Measure measure) {
-            return new TableSize(measure.format(), graph.sizes().broadcastLimit());
+            return new TableSize(measure.table().format(), graph.sizes().broadcastLimit());
         } else if (operation instanceof Operation.Sample sample) {
             return new SamplingMapper(sample, host.context().task(), stage.tasks());
         } else if (operation instanceof Operation.Pack pack) {
@@ -192,8 +216,13 @@ public final class Pipeline implements AutoCloseable {
             reducer.setup(host.context());
         }
         for (Link link : links.values()) {
-            link.mapper.setup(host.context());
+            link.mapper().setup(host.context());
         }
+    }
+
+    /** Takes the batches of a split whose reader has them. Empty if the task takes single records only. */
+    public Optional<BatchSource> source() {
+        return source;
     }
 
     /** Takes a record of a split, or of a shuffle that has no reducer. */
@@ -218,8 +247,14 @@ public final class Pipeline implements AutoCloseable {
         if (reducer != null) {
             reducer.cleanup(first);
         }
-        for (Link link : links.values()) {
-            link.mapper.cleanup(link.out);
+        for (int id = 0; id < graph.operators().size(); id++) {
+            if (batches != null) {
+                batches.finish(id);
+            }
+            Link link = links.get(id);
+            if (link != null) {
+                link.mapper().cleanup(link.out());
+            }
         }
         check();
     }
@@ -228,6 +263,9 @@ public final class Pipeline implements AutoCloseable {
     private void check() {
         for (StrictEmitter<Object, Object> guard : guards) {
             guard.check();
+        }
+        if (batches != null) {
+            batches.check();
         }
     }
 
@@ -244,10 +282,44 @@ public final class Pipeline implements AutoCloseable {
     /** Deletes temporary files. */
     @Override
     public void close() throws IOException {
-        for (Link link : links.values()) {
-            if (link.mapper instanceof MergeJoin join) {
-                join.close();
+        try (batches) {
+            for (Link link : links.values()) {
+                if (link.mapper() instanceof MergeJoin join) {
+                    join.close();
+                }
             }
+        }
+    }
+
+    private final class Singles implements BatchPipeline.Singles {
+        @Override
+        public List<Operator> consumers(Operator operator) {
+            return Pipeline.this.consumers(operator);
+        }
+
+        @Override
+        public Emitter<Object, Object> input(Operator operator) throws Exception {
+            return Pipeline.this.input(operator);
+        }
+
+        @Override
+        public Emitter<Object, Object> output(Operator operator) throws Exception {
+            return Pipeline.this.output(operator, false);
+        }
+
+        @Override
+        public Optional<Link> link(Operator operator) {
+            return Optional.ofNullable(links.get(operator.id()));
+        }
+
+        @Override
+        public Optional<BatchWriter> writer(int output) {
+            return host.batches(output);
+        }
+
+        @Override
+        public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception {
+            return host.partition(shuffle);
         }
     }
 }

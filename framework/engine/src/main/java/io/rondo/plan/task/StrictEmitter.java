@@ -2,6 +2,7 @@ package io.rondo.plan.task;
 
 import io.rondo.api.Emitter;
 import io.rondo.plan.local.TaskThread;
+import io.rondo.plan.local.Unchecked;
 
 /**
  * The emitter that user code gets. It keeps the first failure and refuses all records after it, since

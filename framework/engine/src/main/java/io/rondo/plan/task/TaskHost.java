@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.operator.BatchHost;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.Shuffle;
@@ -38,6 +39,11 @@ public interface TaskHost {
 
     /** All records of a shuffle. Equal keys are added in the order in which a partition has them. */
     BroadcastTable table(Shuffle shuffle) throws Exception;
+
+    /** Empty if the engine's tasks take single records only. */
+    default Optional<BatchHost> batchHost() {
+        return Optional.empty();
+    }
 
     /** What a planning stage has chosen that the task's stage awaits. */
     byte[] choice(Stage planning);

@@ -112,6 +112,11 @@ public enum SettingKey {
             "64m",
             SettingRule.POSITIVE_SIZE,
             "Input of a map task; smaller blocks are combined up to this size, and larger ones are cut."),
+    BATCH_THRESHOLD(
+            "rondo.batch-threshold",
+            "2m",
+            SettingRule.SIZE,
+            "A job with so much input works on batches of columns, in loops that are made for it; 0 for all jobs."),
     BROADCAST_LIMIT(
             "rondo.broadcast-limit",
             "128m",

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class Settings {
     private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
+            SettingKey.BATCH_THRESHOLD,
             SettingKey.BROADCAST_LIMIT,
             SettingKey.FOLD_BUFFER,
             SettingKey.OUTPUT_COMPRESSION,

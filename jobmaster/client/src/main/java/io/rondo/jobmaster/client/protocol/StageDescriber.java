@@ -94,6 +94,8 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
             return "broadcast";
         } else if (operation instanceof Operation.MergeJoin) {
             return "sort-merge";
+        } else if (operation instanceof Operation.BucketJoin) {
+            return "hash";
         } else if (operation instanceof Operation.ChooseJoin) {
             return "choose strategy";
         } else if (operation instanceof Operation.ChooseRanges) {
@@ -123,6 +125,8 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
             if (operator.operation() instanceof Operation.HashJoin join) {
                 taken.putIfAbsent(join.right().id(), mergingStage(operator));
             } else if (operator.operation() instanceof Operation.MergeJoin join) {
+                taken.put(join.right().id(), Feed.ALWAYS);
+            } else if (operator.operation() instanceof Operation.BucketJoin join) {
                 taken.put(join.right().id(), Feed.ALWAYS);
             } else if (operator.operation() instanceof Operation.Receive receive) {
                 taken.put(receive.shuffle().id(), Feed.ALWAYS);

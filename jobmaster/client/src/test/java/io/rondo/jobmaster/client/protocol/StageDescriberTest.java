@@ -42,7 +42,8 @@ class StageDescriberTest {
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
                 100,
                 1 << 20,
-                16);
+                16,
+                false);
         return new StageNumbers(StageGraph.of(plan, sizes)).specs();
     }
 

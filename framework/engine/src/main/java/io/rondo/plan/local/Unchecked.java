@@ -1,12 +1,12 @@
-package io.rondo.plan.task;
+package io.rondo.plan.local;
 
 /** Lets the exceptions of a step pass through the emitters of earlier steps as they are. */
-final class Unchecked {
+public final class Unchecked {
     private Unchecked() {}
 
     /** Never returns; the result lets a caller write {@code throw}. */
     @SuppressWarnings("unchecked")
-    static <E extends Throwable> RuntimeException rethrow(Throwable e) throws E {
+    public static <E extends Throwable> RuntimeException rethrow(Throwable e) throws E {
         throw (E) e;
     }
 }

@@ -1,0 +1,48 @@
+package io.rondo.plan.operator;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.loop.Cursor;
+import io.rondo.plan.stage.Shuffle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** What an engine gives the steps of an attempt that work on batches. All methods are called on the task's thread. */
+public interface BatchHost {
+    /** Takes encoded records. The views are valid during the call. */
+    interface Visitor {
+        void accept(ByteView key, ByteView value) throws Exception;
+    }
+
+    /** The attempt's one cursor. */
+    Cursor cursor();
+
+    /** Throws if the attempt was cancelled. */
+    void progress();
+
+    /** An existing directory for temporary files. */
+    Path scratch() throws IOException;
+
+    /** Counts a temporary file that was written because a table was full. */
+    void spilled(long bytes);
+
+    /** Takes memory for a table until the attempt ends. */
+    void reserve(long bytes);
+
+    /** Reads all partitions of a shuffle, in an order that is the same for each attempt. */
+    void readAll(Shuffle shuffle, Visitor visitor) throws Exception;
+
+    /** The table of an operator, which one attempt of the process loads for all. */
+    <T> T shared(int operator, Class<T> type, Callable<T> load) throws Exception;
+
+    /**
+     * Corrects the counters of a shuffle whose emitter has been given chunks or folded records.
+     *
+     * @param offered how many more records than these the steps before have left
+     * @param travelling how many more records the map output holds than it seems to
+     */
+    void sent(Shuffle shuffle, long offered, long travelling);
+
+    /** Gives the counts of a task whose input is chunks. A join has no groups. */
+    void received(long records, long groups);
+}

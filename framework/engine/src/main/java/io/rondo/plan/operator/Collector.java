@@ -1,0 +1,104 @@
+package io.rondo.plan.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.local.TaskThread;
+import io.rondo.plan.local.Unchecked;
+import io.rondo.plan.loop.ColumnEmitter;
+import io.rondo.plan.loop.Cursor;
+import io.rondo.plan.operator.NarrowSteps.Results;
+import io.rondo.plan.stage.Layouts.Layout;
+import io.rondo.plan.table.Schema;
+import java.util.List;
+
+/**
+ * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
+ * failure stays, even if that code catches it, and other threads are refused.
+ */
+final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
+    private final BatchHost host;
+    private final Cursor cursor;
+    private final Results keys;
+    private final Results values;
+    private final BatchSink next;
+    private final Pace pace;
+    private final TaskThread thread = new TaskThread();
+    private final Object[] places = new Object[Column.BATCH_ROWS];
+    private final long[] offsets = new long[Column.BATCH_ROWS];
+    private int count;
+    private Throwable failure;
+
+    Collector(Layout layout, BatchHost host, BatchSink next) {
+        this.host = host;
+        this.cursor = host.cursor();
+        this.keys = Results.of(layout.keys());
+        this.values = Results.of(layout.values());
+        this.next = next;
+        this.pace = new Pace(new Schema(List.of(layout.keys(), layout.values())));
+    }
+
+    Emitter<Object, Object> emitter() {
+        return ColumnEmitter.of(keys.setter(), values.setter(), this);
+    }
+
+    @Override
+    public int next() {
+        thread.require();
+        if (failure != null) {
+            check();
+        }
+        return count;
+    }
+
+    @Override
+    public void filled() {
+        places[count] = cursor.place();
+        offsets[count] = cursor.offset();
+        if (++count >= pace.rows()) {
+            flush();
+        }
+    }
+
+    /** Passes on the records that wait. After a failure the cursor stays at the record that has caused it. */
+    void flush() {
+        check();
+        Cursor.Origins origins = cursor.origins;
+        int row = cursor.row;
+        try {
+            host.progress();
+            if (count > 0) {
+                pace.saw(Schema.concat(keys.columns(), values.columns()), Batch.ALL_ROWS, count);
+                next.accept(new Batch(
+                        Batch.ALL_ROWS,
+                        count,
+                        Batch.Columns.of(keys.columns()),
+                        Batch.Columns.of(values.columns()),
+                        this));
+            }
+        } catch (Throwable e) {
+            failure = e;
+            check();
+        }
+        count = 0;
+        cursor.origins = origins;
+        cursor.row = row;
+    }
+
+    /** Throws the first failure unchanged, if there is one. */
+    void check() {
+        thread.check();
+        if (failure != null) {
+            throw Unchecked.rethrow(failure);
+        }
+    }
+
+    @Override
+    public Object place(int row) {
+        return places[row];
+    }
+
+    @Override
+    public long offset(int row) {
+        return offsets[row];
+    }
+}

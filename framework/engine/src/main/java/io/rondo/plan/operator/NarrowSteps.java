@@ -1,0 +1,105 @@
+package io.rondo.plan.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.loop.Cursor;
+import io.rondo.plan.loop.FilterLoop;
+import io.rondo.plan.loop.MapLoop;
+import io.rondo.plan.loop.MapperLoop;
+import io.rondo.plan.loop.PairLoop;
+import io.rondo.plan.loop.RowGetter;
+import io.rondo.plan.loop.RowSetter;
+import io.rondo.plan.loop.Shape;
+import io.rondo.plan.stage.Layouts.Layout;
+import io.rondo.plan.usage.NeededComponents;
+
+/** The steps that work on one record after the other, and keep nothing. */
+record NarrowSteps(Cursor cursor) {
+    /** Columns for a batch of results, with their setter. */
+    record Results(Column[] columns, RowSetter setter) {
+        static Results of(Shape shape) {
+            Results results = new Results(shape.allocate(Column.BATCH_ROWS), shape.setter());
+            results.setter.bind(results.columns, Column.BATCH_ROWS);
+            return results;
+        }
+    }
+
+    /** Only the components that a function of one parameter reads, so that the others are decoded for fewer rows. */
+    static Shape readBy(Function1<Object, Object> function, Shape values) {
+        return values.isRecord() ? values.with(NeededComponents.readBy(function, 0, values.type())) : values;
+    }
+
+    BatchSink filter(Function1<Object, Object> test, Shape values, BatchSink next) {
+        Shape read = readBy(test, values);
+        RowGetter getter = read.getter();
+        FilterLoop loop = FilterLoop.of(test, getter);
+        int[] kept = new int[Column.BATCH_ROWS];
+        return batch -> {
+            getter.bind(batch.values(read));
+            int count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
+            if (count > 0) {
+                next.accept(batch.withRows(kept, count));
+            }
+        };
+    }
+
+    BatchSink keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchSink next) {
+        Results results = Results.of(keys);
+        BatchSink apply = apply(function, readBy(function, values), results);
+        return batch -> {
+            apply.accept(batch);
+            next.accept(batch.withKeys(results.columns));
+        };
+    }
+
+    BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
+        Results results = Results.of(mapped);
+        BatchSink apply = apply(function, values, results);
+        return Pace.of(mapped, results.columns, next, paced -> batch -> {
+            apply.accept(batch);
+            paced.accept(batch.withValues(results.columns));
+        });
+    }
+
+    private BatchSink apply(Function1<Object, Object> function, Shape values, Results results) {
+        RowGetter getter = values.getter();
+        MapLoop loop = MapLoop.of(function, getter, results.setter);
+        return batch -> {
+            getter.bind(batch.values(values));
+            loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+        };
+    }
+
+    BatchSink mapWithKey(Function2<Object, Object, Object> function, Layout in, Shape mapped, BatchSink next) {
+        RowGetter keys = in.keys().getter();
+        RowGetter values = in.values().getter();
+        Results results = Results.of(mapped);
+        PairLoop loop = PairLoop.of(function, keys, values, results.setter);
+        return Pace.of(mapped, results.columns, next, paced -> batch -> {
+            keys.bind(batch.keys(in.keys()));
+            values.bind(batch.values(in.values()));
+            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
+            paced.accept(batch.withValues(results.columns));
+        });
+    }
+
+    /** Gives single records to a mapper. */
+    BatchSink through(Mapper<Object, Object, Object, Object> mapper, Layout in, Emitter<Object, Object> out) {
+        RowGetter keys = in.keys().getter();
+        RowGetter values = in.values().getter();
+        MapperLoop loop = MapperLoop.of(mapper, keys, values, out);
+        return batch -> {
+            keys.bind(batch.keys(in.keys()));
+            values.bind(batch.values(in.values()));
+            loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+        };
+    }
+
+    /** Gives single records to an emitter. */
+    BatchSink into(Layout in, Emitter<Object, Object> out) {
+        return through((key, value, emitter) -> emitter.emit(key, value), in, out);
+    }
+}

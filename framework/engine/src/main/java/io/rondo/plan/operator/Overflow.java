@@ -1,0 +1,54 @@
+package io.rondo.plan.operator;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.table.ChunkFile;
+import io.rondo.plan.table.Scatter;
+import java.io.Closeable;
+import java.io.IOException;
+
+/** The rows of a bucket that is too large for a table, cut into smaller ones in scratch files. */
+final class Overflow implements Scatter.Buckets, Closeable {
+    static final int BUCKETS = 16;
+
+    /** Rows that are still too many after so many cuts have few different keys. */
+    static final int MAX_LEVEL = 4;
+
+    private final BatchHost host;
+    private final ChunkFile[] files = new ChunkFile[BUCKETS];
+
+    Overflow(BatchHost host) {
+        this.host = host;
+    }
+
+    @Override
+    public void add(int bucket, ByteView chunk) throws IOException {
+        host.progress();
+        if (files[bucket] == null) {
+            files[bucket] = new ChunkFile(host.scratch());
+        }
+        files[bucket].add(chunk);
+    }
+
+    /** The bytes of a bucket's chunks. */
+    long bytes(int bucket) {
+        return files[bucket] == null ? 0 : files[bucket].bytes();
+    }
+
+    void read(int bucket, ChunkFile.Visitor visitor) throws Exception {
+        if (files[bucket] != null) {
+            files[bucket].read(visitor);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (int bucket = 0; bucket < BUCKETS; bucket++) {
+            try (ChunkFile file = files[bucket]) {
+                files[bucket] = null;
+                if (file != null) {
+                    host.spilled(file.bytes());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.rondo.plan.stage;
+
+import io.rondo.api.Function1;
+import io.rondo.plan.aggregate.Columnar;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Form;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.JoinType;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.graph.StepTypes;
+import io.rondo.plan.loop.Shape;
+import io.rondo.plan.table.KeyHashes;
+import io.rondo.plan.usage.NeededComponents;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Which steps of a plan can work on batches, and in which columns. A batch holds its objects while further rows are
+ * made, so their types must be known and immutable. All answers follow from the plan's classes, and are the same in
+ * each task.
+ */
+public final class Layouts {
+    /** The columns of a step's records. */
+    public record Layout(Shape keys, Shape values) {
+        boolean isImmutable() {
+            return keys.isImmutable() && values.isImmutable();
+        }
+    }
+
+    /**
+     * A fold in a table.
+     *
+     * @param values what the parts' functions are given
+     */
+    public record Fold(Shape keys, Shape values, Columnar columnar) {}
+
+    /** A join with a table of its right side. */
+    public record Join(Layout left, Layout right, Layout result) {}
+
+    private static final Function1<Object, Object> SAME = value -> value;
+
+    private final JobPlan plan;
+    private final NeededComponents needed;
+
+    /** The steps whose records reach an output or a user's mapper in their order. */
+    private final BitSet seen = new BitSet();
+
+    Layouts(JobPlan plan) {
+        this.plan = plan;
+        this.needed = NeededComponents.of(plan);
+        BitSet running = plan.needed();
+        for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
+            Action action = plan.steps().get(id).action();
+            boolean shuffles = action instanceof Action.Gather || action instanceof Action.Broadcast;
+            if (action instanceof Action.Write
+                    || (action instanceof Action.Each each && each.code() == Action.Code.USER)
+                    || (seen.get(id) && !shuffles)) {
+                plan.steps().get(id).inputs().forEach(seen::set);
+            }
+        }
+    }
+
+    /** The records that a step leaves. */
+    public Optional<Layout> after(Step step) {
+        return evenIfMutable(step).filter(Layout::isImmutable);
+    }
+
+    /** The same for records that nobody else has, as a reader makes them. */
+    public Optional<Layout> evenIfMutable(Step step) {
+        return layout(step.types(), needed.after(step.id()));
+    }
+
+    /** The records that a step takes from one of its inputs. */
+    public Optional<Layout> before(Step step, int input) {
+        return layout(input(step, input).types(), needed.ofSide(step.id(), input))
+                .filter(Layout::isImmutable);
+    }
+
+    private Step input(Step step, int index) {
+        return plan.steps().get(step.inputs().get(index));
+    }
+
+    private static Optional<Layout> layout(StepTypes types, BitSet components) {
+        return StepTypes.known(types.keys())
+                .flatMap(keys -> StepTypes.known(types.values())
+                        .map(values -> new Layout(
+                                Shape.of(keys.type()), Shape.of(values.type()).with(components))));
+    }
+
+    /** The fold that a step begins: the start of an aggregation or of {@code distinct}, or a shuffle with a fold. */
+    public Optional<Fold> fold(Step step) {
+        return before(step, 0).flatMap(in -> fold(step.action(), in)).filter(fold -> KeyHashes.supports(fold.keys));
+    }
+
+    private static Optional<Fold> fold(Action action, Layout in) {
+        if (action instanceof Action.Gather gather) {
+            DataType type = DataType.of(in.values.type());
+            Function1<Object, Object> present = value -> Objects.requireNonNull(value, "a value to be folded is null");
+            return gather.format()
+                    .fold()
+                    .map(merge -> new Columnar.Part(present, SAME, merge, type, SAME, type))
+                    .map(part -> new Columnar(List.of(part), states -> states[0], Optional.empty()))
+                    .map(columnar -> new Fold(in.keys, in.values, columnar));
+        } else if (formOf(action) instanceof Form.Start start) {
+            return start.aggregation().columnar().map(columnar -> new Fold(in.keys, in.values, columnar));
+        } else if (formOf(action) instanceof Form.ValueAsKey) {
+            return Optional.of(
+                    new Fold(in.values, Shape.NOTHING, new Columnar(List.of(), none -> 0L, Optional.empty())));
+        }
+        return Optional.empty();
+    }
+
+    /** The form of a step's mapper; opaque if it has none. */
+    public static Form formOf(Action action) {
+        return action instanceof Action.Each each ? each.form() : Form.OPAQUE;
+    }
+
+    /** The fold of a shuffle, which may have begun in the step before it. */
+    public Optional<Fold> foldInto(Step gather) {
+        return isStart(input(gather, 0)) ? fold(input(gather, 0)) : fold(gather);
+    }
+
+    private static boolean isStart(Step step) {
+        return formOf(step.action()) instanceof Form.Start || formOf(step.action()) instanceof Form.ValueAsKey;
+    }
+
+    /** Whether a shuffle only brings equal keys together to fold them, and no step sees their order. */
+    boolean foldsUnsorted(Step step, Action.Gather gather) {
+        return gather.reducer().isEmpty()
+                && gather.format().isHashed()
+                && step.lookups().isEmpty()
+                && !seen.get(step.id())
+                && foldInto(step).isPresent()
+                // The step that finishes an aggregation is the next of the plan.
+                && after(isStart(input(step, 0)) ? plan.steps().get(step.id() + 1) : step)
+                        .isPresent();
+    }
+
+    /** @param join the step's action, or the same with its sides exchanged */
+    public Optional<Join> join(Step step, Action.Join join) {
+        JoinType type = join.type();
+        Optional<Layout> left = before(step, join.exchanged() ? 1 : 0);
+        Optional<Layout> right = before(step, join.exchanged() ? 0 : 1);
+        Optional<Layout> result = after(step);
+        return !type.keepsRight() && left.isPresent() && right.isPresent() && result.isPresent()
+                ? Optional.of(new Join(left.get(), right.get(), result.get()))
+                        .filter(found -> KeyHashes.supports(found.left.keys))
+                : Optional.empty();
+    }
+
+    /** Whether a join needs its sides sorted neither to run nor for a later step. */
+    boolean joinsUnsorted(Step step, Action.Join join) {
+        return !seen.get(step.id()) && join(step, join).isPresent();
+    }
+}
