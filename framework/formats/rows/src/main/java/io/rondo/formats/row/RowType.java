@@ -38,7 +38,12 @@ public final class RowType<R> implements ColumnType {
     private final List<Field> fields;
     private final Map<String, Integer> byName = new HashMap<>();
     private final Map<String, Integer> byLooseName = new HashMap<>();
-    private final MethodHandle constructor;
+    private final Constructor<R> canonical;
+    private final Method[] accessorMethods;
+
+    /** Made when first used, which batches never do. Threads may race for them, since a handle is immutable. */
+    private MethodHandle constructor;
+
     private final MethodHandle[] accessors;
 
     /** By field: the value for an input without the column, or the {@link BadValue} if it does not fit. */
@@ -65,20 +70,16 @@ public final class RowType<R> implements ColumnType {
         }
         RecordComponent[] components = javaClass.getRecordComponents();
         accessors = new MethodHandle[components.length];
+        accessorMethods = new Method[components.length];
+        Class<?>[] parameters = new Class<?>[components.length];
+        for (int i = 0; i < components.length; i++) {
+            parameters[i] = components[i].getType();
+            accessorMethods[i] = components[i].getAccessor();
+            accessorMethods[i].setAccessible(true);
+        }
         try {
-            Constructor<R> canonical = javaClass.getDeclaredConstructor(
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            canonical = javaClass.getDeclaredConstructor(parameters);
             canonical.setAccessible(true);
-            constructor = MethodHandles.lookup()
-                    .unreflectConstructor(canonical)
-                    .asFixedArity()
-                    .asSpreader(Object[].class, components.length)
-                    .asType(MethodType.methodType(Object.class, Object[].class));
-            for (int i = 0; i < components.length; i++) {
-                Method accessor = components[i].getAccessor();
-                accessor.setAccessible(true);
-                accessors[i] = MethodHandles.lookup().unreflect(accessor).asType(MethodType.genericMethodType(1));
-            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalPlan("The record " + javaClass.getName() + " is not accessible.", e);
         }
@@ -211,12 +212,34 @@ public final class RowType<R> implements ColumnType {
      */
     public R create(Object[] values) {
         try {
-            return javaClass.cast((Object) constructor.invokeExact(values));
+            return javaClass.cast((Object) constructor().invokeExact(values));
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {
             throw refusal(values, e);
         }
+    }
+
+    private MethodHandle constructor() throws IllegalAccessException {
+        MethodHandle handle = constructor;
+        if (handle == null) {
+            handle = MethodHandles.lookup()
+                    .unreflectConstructor(canonical)
+                    .asFixedArity()
+                    .asSpreader(Object[].class, accessors.length)
+                    .asType(MethodType.methodType(Object.class, Object[].class));
+            constructor = handle;
+        }
+        return handle;
+    }
+
+    private MethodHandle accessor(int field) throws IllegalAccessException {
+        MethodHandle handle = accessors[field];
+        if (handle == null) {
+            handle = MethodHandles.lookup().unreflect(accessorMethods[field]).asType(MethodType.genericMethodType(1));
+            accessors[field] = handle;
+        }
+        return handle;
     }
 
     private BadValue refusal(Object[] values, Throwable cause) {
@@ -248,7 +271,7 @@ public final class RowType<R> implements ColumnType {
     /** The value of a record's field. */
     public Object get(Object record, int field) {
         try {
-            return (Object) accessors[field].invokeExact(record);
+            return (Object) accessor(field).invokeExact(record);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
