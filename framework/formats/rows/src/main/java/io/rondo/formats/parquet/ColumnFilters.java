@@ -1,13 +1,13 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.codec.ByteView;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
@@ -24,6 +24,10 @@ import org.apache.parquet.format.Type;
 
 /** The conditions on one column. A row group is read whenever its statistics leave a doubt. */
 final class ColumnFilters {
+    private static final int LESS = 1;
+    private static final int EQUAL = 2;
+    private static final int GREATER = 4;
+
     private ColumnFilters() {}
 
     static RowFilter nullness(RowType<?> row, String column, boolean wantsNull) {
@@ -36,11 +40,52 @@ final class ColumnFilters {
     }
 
     private static int keepNulls(Column column, boolean wantsNull, int[] rows, int count) {
+        if (column.numbers != null && column.nulls == null) {
+            return wantsNull ? 0 : count;
+        }
         int kept = 0;
         for (int i = 0; i < count; i++) {
             int row = rows[i];
             rows[kept] = row;
             kept += column.isNull(row) == wantsNull ? 1 : 0;
+        }
+        return kept;
+    }
+
+    /** Whole numbers and doubles are compared without their boxes. */
+    private static RowFilter.Rows bySign(int field, ScalarType type, Object bound, IntPredicate signs) {
+        int wanted = (signs.test(-1) ? LESS : 0) | (signs.test(0) ? EQUAL : 0) | (signs.test(1) ? GREATER : 0);
+        if (bound instanceof Long || bound instanceof Integer) {
+            long whole = ((Number) bound).longValue();
+            return (columns, rows, count) -> keepWholes(
+                    columns[field].numbers, whole, wanted, rows, keepNulls(columns[field], false, rows, count));
+        } else if (bound instanceof Double real && type.kind() == ScalarType.Kind.DOUBLE) {
+            return (columns, rows, count) -> keepDoubles(
+                    columns[field].numbers, real, wanted, rows, keepNulls(columns[field], false, rows, count));
+        }
+        return byKey(field, type, key -> bound != null && signs.test(compare(key, bound)));
+    }
+
+    private static int keepWholes(long[] numbers, long bound, int wanted, int[] rows, int count) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            long value = numbers[row];
+            rows[kept] = row;
+            kept += (wanted & (value < bound ? LESS : value > bound ? GREATER : EQUAL)) != 0 ? 1 : 0;
+        }
+        return kept;
+    }
+
+    private static int keepDoubles(long[] numbers, double bound, int wanted, int[] rows, int count) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            double value = Double.longBitsToDouble(numbers[row]);
+            rows[kept] = row;
+            kept += (wanted & (value < bound ? LESS : value > bound ? GREATER : value == bound ? EQUAL : 0)) != 0
+                    ? 1
+                    : 0;
         }
         return kept;
     }
@@ -68,7 +113,7 @@ final class ColumnFilters {
         Object bound = bound(row, column, value);
         return RowFilter.of(
                 field,
-                byKey(field, type, key -> bound != null && signs.test(compare(key, bound))),
+                bySign(field, type, bound, signs),
                 chunks -> bound != null
                         && mayMeet(
                                 chunks[field],
@@ -151,7 +196,7 @@ final class ColumnFilters {
         try {
             Object value = LogicalValues.of(column, raw, stored);
             if (value instanceof byte[] bytes) {
-                return type.kind() == ScalarType.Kind.STRING ? new ByteView(bytes) : null;
+                return type.kind() == ScalarType.Kind.STRING ? new TextKey(Utf8.decode(bytes, 0, bytes.length)) : null;
             }
             boolean sameOrder = type.kind() != ScalarType.Kind.STRING && column.physical != Type.INT96;
             return sameOrder ? sortKey(type.convert(value)) : null;
@@ -166,11 +211,28 @@ final class ColumnFilters {
             double number = ((Number) value).doubleValue() + 0.0; // makes 0.0 of -0.0
             return Double.isNaN(number) ? null : number;
         } else if (value instanceof String || value instanceof Enum || value instanceof UUID) {
-            return new ByteView(StoredValues.bytes(ScalarType.format(value)));
+            return new TextKey(ScalarType.format(value));
         } else if (value instanceof OffsetDateTime time) {
             return time.toInstant();
         }
         return value instanceof ZonedDateTime time ? time.toInstant() : value;
+    }
+
+    /** Orders text by its UTF-8. Below the surrogates, that is the order of its chars. */
+    private record TextKey(String text) implements Comparable<TextKey> {
+        @Override
+        public int compareTo(TextKey other) {
+            for (int i = 0; i < Math.min(text.length(), other.text.length()); i++) {
+                char mine = text.charAt(i);
+                char theirs = other.text.charAt(i);
+                if (Math.max(mine, theirs) >= Character.MIN_SURROGATE) {
+                    return Arrays.compareUnsigned(StoredValues.bytes(text), StoredValues.bytes(other.text));
+                } else if (mine != theirs) {
+                    return mine - theirs;
+                }
+            }
+            return text.length() - other.text.length();
+        }
     }
 
     @SuppressWarnings("unchecked")
