@@ -93,15 +93,15 @@ final class ChunkPages implements PageReader {
     }
 
     private DataPage version2(byte[] body) {
-        int levels = pages.repetitionBytes + pages.definitionBytes;
+        int levels = pages.valuesEnd();
         return DataPageV2.uncompressed(
                 pages.rows,
                 pages.nulls,
                 pages.values,
-                BytesInput.from(body, 0, pages.repetitionBytes),
-                BytesInput.from(body, pages.repetitionBytes, pages.definitionBytes),
+                BytesInput.from(body, levels, pages.repetitionBytes),
+                BytesInput.from(body, levels + pages.repetitionBytes, pages.definitionBytes),
                 encoding(pages.encoding),
-                BytesInput.from(body, levels, pages.length - levels),
+                BytesInput.from(body, 0, levels),
                 null);
     }
 

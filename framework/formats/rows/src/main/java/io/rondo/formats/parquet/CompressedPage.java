@@ -10,7 +10,6 @@ import java.util.zip.GZIPInputStream;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.apache.parquet.format.CompressionCodec;
-import org.xerial.snappy.Snappy;
 
 /**
  * The compressed bytes of a page. The library's own codecs are Hadoop's.
@@ -33,28 +32,28 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
         } else if (codec == CompressionCodec.UNCOMPRESSED) {
             requireLength(storedLength);
         } else if (codec == CompressionCodec.SNAPPY) {
-            requireLength(Snappy.uncompressedLength(bytes, at, storedLength));
+            requireLength(new SnappyBlock(bytes, at, at + storedLength).length());
         }
     }
 
-    /** Call {@link #check} first: Snappy writes as many bytes as its data say, wherever the target ends. */
-    void decompress(byte[] target, int to) throws IOException {
+    /** Call {@link #check} first. Both arrays need {@link Pages#SLACK}. */
+    void decompress(byte[] target) throws IOException {
         if (length == 0) {
             return;
         }
         switch (codec) {
-            case UNCOMPRESSED -> System.arraycopy(bytes, at, target, to, length);
-            case SNAPPY -> requireLength(Snappy.uncompress(bytes, at, storedLength, target, to));
-            case ZSTD -> requireLength(Zstd.decompressByteArray(target, to, length, bytes, at, storedLength));
+            case UNCOMPRESSED -> System.arraycopy(bytes, at, target, 0, length);
+            case SNAPPY -> new SnappyBlock(bytes, at, at + storedLength).decompress(target);
+            case ZSTD -> requireLength(Zstd.decompressByteArray(target, 0, length, bytes, at, storedLength));
             case LZ4, LZ4_RAW ->
                 requireLength(
                         codec == CompressionCodec.LZ4 && hasHadoopsFrames()
-                                ? unframe(target, to)
-                                : lz4().decompress(bytes, at, storedLength, target, to, length));
+                                ? unframe(target)
+                                : lz4().decompress(bytes, at, storedLength, target, 0, length));
             case GZIP -> {
                 try (InputStream in =
                         new GZIPInputStream(new ByteArrayInputStream(bytes, at, storedLength), GZIP_BUFFER)) {
-                    requireLength(in.readNBytes(target, to, length) + (in.read() < 0 ? 0L : 1L));
+                    requireLength(in.readNBytes(target, 0, length) + (in.read() < 0 ? 0L : 1L));
                 }
             }
             default -> throw new IllegalStateException(codec + " has not been checked");
@@ -81,7 +80,7 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
     }
 
     /** A frame has its decompressed length, and then blocks with their compressed ones. */
-    private int unframe(byte[] target, int to) {
+    private int unframe(byte[] target) {
         ByteBuffer in = ByteBuffer.wrap(bytes, at, storedLength);
         int done = 0;
         while (done < length) {
@@ -89,7 +88,7 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
                 int block = in.getInt();
                 int start = in.position();
                 in.position(start + block);
-                done += lz4().decompress(bytes, start, block, target, to + done, end - done);
+                done += lz4().decompress(bytes, start, block, target, done, end - done);
             }
         }
         return done;

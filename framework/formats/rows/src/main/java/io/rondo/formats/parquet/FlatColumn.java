@@ -157,8 +157,10 @@ final class FlatColumn implements ColumnReader {
         levelsRead = 0;
         valuesPassed = 0;
         sharing = false;
-        values =
-                at == pages.length && levels != null ? RunValues.packed(page, at, at, 1) : openValues(at, pages.length);
+        // A page of nulls may lack even the header of its encoding.
+        values = at == pages.valuesEnd() && levels != null
+                ? RunValues.packed(page, at, at, 1)
+                : openValues(at, pages.valuesEnd());
     }
 
     /** Returns where the values begin. */
@@ -166,9 +168,8 @@ final class FlatColumn implements ColumnReader {
     private int openLevels() throws IOException {
         boolean optional = column.repetition == FieldRepetitionType.OPTIONAL;
         if (!optional || pages.type == PageType.DATA_PAGE_V2) {
-            int end = pages.repetitionBytes + pages.definitionBytes;
-            levels = optional ? new RunValues(page, pages.repetitionBytes, end, 1) : null;
-            return end;
+            levels = optional ? new RunValues(page, pages.length - pages.definitionBytes, pages.length, 1) : null;
+            return 0;
         } else if (pages.definitionEncoding == Encoding.RLE) {
             int end = endOfCounted(0);
             levels = new RunValues(page, Integer.BYTES, end, 1);
@@ -187,7 +188,7 @@ final class FlatColumn implements ColumnReader {
     /** The end of bytes that come after their number. */
     private int endOfCounted(int at) throws IOException {
         int length = (int) ByteScan.word(page, at);
-        if (length < 0 || length > pages.length - at - Integer.BYTES) {
+        if (length < 0 || length > pages.valuesEnd() - at - Integer.BYTES) {
             throw Values.tooFew();
         }
         return at + Integer.BYTES + length;

@@ -39,7 +39,7 @@ final class Pages {
 
     Encoding repetitionEncoding;
 
-    /** Of version 2, whose body begins with the repetition levels and then the definition levels. */
+    /** Of version 2. A {@link #body} has its repetition levels and then its definition levels after the values. */
     int repetitionBytes;
 
     int definitionBytes;
@@ -198,10 +198,15 @@ final class Pages {
         var codec = compressed ? CompressionCodec.findByValue(chunk.codec) : CompressionCodec.UNCOMPRESSED;
         var stored = new CompressedPage(codec, window, at + levels, storedLength - levels, length - levels);
         stored.check();
-        byte[] body = spare.length - SLACK >= length ? spare : larger(spare, Math.addExact(length, SLACK));
-        System.arraycopy(window, at, body, 0, levels);
-        stored.decompress(body, levels);
+        byte[] body = withRoom(spare, length);
+        stored.decompress(body);
+        System.arraycopy(window, at, body, valuesEnd(), levels);
         return body;
+    }
+
+    /** Where the values end in the {@link #body}. */
+    int valuesEnd() {
+        return length - repetitionBytes - definitionBytes;
     }
 
     /** Brings bytes of the file into the window, and returns where they begin in it. */
@@ -210,7 +215,7 @@ final class Pages {
             int kept = start >= windowStart && start < windowEnd ? (int) (windowEnd - start) : 0;
             int wanted = (int) Math.max(
                     count, Math.min(Math.max(READ_AHEAD, (long) count + USUAL_HEADER_BYTES), chunkEnd - start));
-            byte[] target = window.length >= wanted ? window : larger(window, wanted);
+            byte[] target = withRoom(window, wanted);
             if (kept > 0) {
                 System.arraycopy(window, (int) (start - windowStart), target, 0, kept);
             }
@@ -224,9 +229,10 @@ final class Pages {
         return (int) (start - windowStart);
     }
 
-    /** An array that has been too small once gets some room, since a column's pages differ a little in size. */
-    private static byte[] larger(byte[] old, int length) {
-        return new byte[old.length == 0 ? length : Math.max(length, length + length / 8)];
+    /** The array, or a new one if it lacks the length and slack. That has more, as a column's pages differ a little. */
+    private static byte[] withRoom(byte[] old, int length) {
+        int needed = Math.addExact(length, SLACK);
+        return old.length >= needed ? old : new byte[old.length == 0 ? needed : Math.max(needed, needed + needed / 8)];
     }
 
     /** Reads {@code length} bytes, or fewer at the end of the file, and returns how many. */

@@ -35,12 +35,14 @@ abstract class Values {
      * {@code out[p]}. The places between them may be overwritten.
      */
     final void read(int[] picks, int from, int to, int shift, long[] out) throws IOException {
-        int first = picks[from];
-        int spanned = picks[to - 1] - first + 1;
-        // Picking a value costs about three times as much as decoding it with its neighbours.
-        if (3 * (to - from) > spanned || !pick(picks, from, to, shift, out)) {
-            range(first + shift, spanned, out, first);
+        if (isDense(picks, from, to) || !pick(picks, from, to, shift, out)) {
+            range(picks[from] + shift, picks[to - 1] - picks[from] + 1, out, picks[from]);
         }
+    }
+
+    /** Picking a value costs about three times as much as taking it with its neighbours. */
+    static boolean isDense(int[] picks, int from, int to) {
+        return 3 * (to - from) > picks[to - 1] - picks[from];
     }
 
     /** Does the work of {@link #read} value by value, or returns false if the encoding has no random access. */

@@ -27,7 +27,7 @@ class CompressedPageTest {
 
     private static void assertReads(String text, byte[] page) throws IOException {
         byte[] read = new byte[text.length()];
-        new CompressedPage(CompressionCodec.LZ4, page, 0, page.length, read.length).decompress(read, 0);
+        new CompressedPage(CompressionCodec.LZ4, page, 0, page.length, read.length).decompress(read);
         assertEquals(text, new String(read, StandardCharsets.UTF_8));
     }
 }

@@ -39,7 +39,9 @@ class LazyColumnsTest {
             assertEquals(250, first(reader).column(1, new int[] {5, 250}, 2).numbers[250]);
         }
         try (var reader = open(file, Where.ALL)) {
-            assertRefused("at row 121: in column right, a page is damaged (its checksum is wrong)", () -> first(reader).column(1, new int[] {5, 120}, 2));
+            assertRefused(
+                    "at row 121: in column right, a page is damaged (its checksum is wrong)",
+                    () -> first(reader).column(1, new int[] {5, 120}, 2));
         }
     }
 
@@ -50,7 +52,8 @@ class LazyColumnsTest {
             assertEquals(1, first(reader).column(0, new int[] {6, 8}, 2).numbers[8]);
         }
         try (var reader = open(file, Where.ALL)) {
-            assertRefused("at row 8: in column left, \"seven\"", () -> first(reader).column(0, new int[] {6, 7}, 2));
+            assertRefused(
+                    "at row 8: in column left, \"seven\"", () -> first(reader).column(0, new int[] {6, 7}, 2));
         }
     }
 
@@ -92,7 +95,9 @@ class LazyColumnsTest {
             throws IOException {
         byte[] bytes = RandomFile.write(
                 MessageTypeParser.parseMessageType("message m { optional binary left; optional binary right; }"),
-                IntStream.range(0, 2000).mapToObj(row -> new Object[] {utf8(left.apply(row)), utf8(right.apply(row))}).toList(),
+                IntStream.range(0, 2000)
+                        .mapToObj(row -> new Object[] {utf8(left.apply(row)), utf8(right.apply(row))})
+                        .toList(),
                 ParquetProperties.builder().withPageRowCountLimit(100).build(),
                 CompressionCodecName.UNCOMPRESSED,
                 2000);

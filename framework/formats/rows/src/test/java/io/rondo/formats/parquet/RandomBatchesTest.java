@@ -1,7 +1,6 @@
 package io.rondo.formats.parquet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.formats.MemoryFile;
@@ -33,6 +32,8 @@ import org.junit.jupiter.api.Test;
 class RandomBatchesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
 
+    private static final int BILLION = 1_000_000_000;
+
     record Wide(
             Boolean flag,
             Integer small,
@@ -60,13 +61,25 @@ class RandomBatchesTest {
             new Form("real", "double %", n -> n / 3.0, n -> n / 3.0),
             new Form("real", "float %", n -> n / 3f, n -> (double) (n / 3f)),
             new Form("real", "int64 %", n -> n, n -> (double) n),
-            new Form("real", "int64 % (DECIMAL(18,7))", n -> n, n -> BigDecimal.valueOf(n, 7).doubleValue()),
+            new Form(
+                    "real",
+                    "int64 % (DECIMAL(18,7))",
+                    n -> n,
+                    n -> BigDecimal.valueOf(n, 7).doubleValue()),
             new Form("text", "binary % (STRING)", n -> utf8(text(n)), RandomBatchesTest::text),
             new Form("text", "int64 %", n -> n, n -> "" + n),
-            new Form("price", "int32 % (DECIMAL(9,2))", n -> (int) n, n -> BigDecimal.valueOf((int) n, 2)),
+            new Form(
+                    "price",
+                    "int32 % (DECIMAL(9,2))",
+                    n -> (int) (n % BILLION),
+                    n -> BigDecimal.valueOf(n % BILLION, 2)),
             new Form("price", "binary % (DECIMAL(38,3))", n -> wide(n).toByteArray(), n -> new BigDecimal(wide(n), 3)),
-            new Form("price", "fixed_len_byte_array(16) % (DECIMAL(38,1))", n -> pair(n >> 63, n), n -> BigDecimal.valueOf(n, 1)),
-            new Form("day", "int32 % (DATE)", n -> (int) n, n -> LocalDate.ofEpochDay((int) n)),
+            new Form(
+                    "price",
+                    "fixed_len_byte_array(16) % (DECIMAL(38,1))",
+                    n -> pair(n >> 63, n),
+                    n -> BigDecimal.valueOf(n, 1)),
+            new Form("day", "int32 % (DATE)", n -> (int) (n % BILLION), n -> LocalDate.ofEpochDay(n % BILLION)),
             new Form("time", "int64 % (TIMESTAMP(MILLIS,true))", n -> n, Instant::ofEpochMilli),
             new Form("time", "int64 % (TIMESTAMP(NANOS,false))", n -> n, Instant.EPOCH::plusNanos),
             new Form("time", "int96 %", RandomBatchesTest::int96, Instant.EPOCH::plusNanos),
@@ -107,7 +120,8 @@ class RandomBatchesTest {
         for (int position = 0; position < fields; position++) {
             int field = order.get(position);
             String name = TYPE.fields().get(field).name();
-            List<Form> forms = FORMS.stream().filter(form -> form.component.equals(name)).toList();
+            List<Form> forms =
+                    FORMS.stream().filter(form -> form.component.equals(name)).toList();
             Form form = forms.get(random.nextInt(forms.size()));
             String repetition = name.equals("marks") ? "repeated" : random.nextInt(4) == 0 ? "required" : "optional";
             schema.append(repetition + " " + form.type.replace("%", name) + ";");
@@ -116,13 +130,17 @@ class RandomBatchesTest {
             for (int row = 0; row < size; ) {
                 long number = random.nextLong() >> Long.SIZE - bits;
                 boolean present = random.nextDouble() >= nulls;
-                for (int end = Math.min(size, row + 1 + (random.nextInt(50) == 0 ? random.nextInt(99) : 0)); row < end; row++) {
+                for (int end = Math.min(size, row + 1 + (random.nextInt(50) == 0 ? random.nextInt(99) : 0));
+                        row < end;
+                        row++) {
                     stored[row][position] = present ? form.stored.apply(number) : null;
                     expected[row][field] = present ? form.read.apply(number) : null;
                 }
             }
         }
-        var file = new MemoryFile("random", RandomFile.write(MessageTypeParser.parseMessageType(schema + "}"), Arrays.asList(stored), random));
+        var file = new MemoryFile(
+                "random",
+                RandomFile.write(MessageTypeParser.parseMessageType(schema + "}"), Arrays.asList(stored), random));
 
         assertEquals(Arrays.stream(expected).map(TYPE::create).toList(), file.rows(Parquet.rows("in", Wide.class)));
         for (int round = 0; round < 4; round++) {
@@ -130,13 +148,17 @@ class RandomBatchesTest {
         }
         int limit = random.nextInt(99) - 49;
         assertEquals(
-                Arrays.stream(expected).filter(row -> row[1] != null && (Integer) row[1] < limit || row[5] == null).count(),
+                Arrays.stream(expected)
+                        .filter(row -> row[1] != null && (Integer) row[1] < limit || row[5] == null)
+                        .count(),
                 compareBatches(file, Where.lessThan("small", limit).or(Where.isNull("text")), expected, random));
     }
 
     /** Asks for random rows of random columns, and returns the number of all rows. */
-    private static long compareBatches(MemoryFile file, Where condition, Object[][] expected, Random random) throws Exception {
-        BitSet selected = BitSet.valueOf(new long[] {random.nextLong() | random.nextLong()}).get(0, TYPE.fields().size());
+    private static long compareBatches(MemoryFile file, Where condition, Object[][] expected, Random random)
+            throws Exception {
+        BitSet selected = BitSet.valueOf(new long[] {random.nextLong()})
+                .get(0, TYPE.fields().size());
         var slice = new FileSlice("file:/random", "", 0, file.length(), file.length(), List.of());
         long all = 0;
         try (var reader = Parquet.rows("in", Wide.class, condition).format().open(file, slice)) {
@@ -147,7 +169,9 @@ class RandomBatchesTest {
                 all += count;
                 for (int field : selected.stream().toArray()) {
                     double share = new double[] {0, 0.003, 0.1, 0.6, 1}[random.nextInt(5)];
-                    int[] asked = Arrays.stream(rows, 0, count).filter(row -> random.nextDouble() < share).toArray();
+                    int[] asked = Arrays.stream(rows, 0, count)
+                            .filter(row -> random.nextDouble() < share)
+                            .toArray();
                     Column column = batches.column(field, asked, asked.length);
                     for (int row : asked) {
                         assertEquals(expected[(int) batches.key(row)][field], column.get(row, TYPE.classOf(field)));

@@ -3,7 +3,6 @@ package io.rondo.formats.parquet;
 import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -62,7 +61,12 @@ final class RandomFile {
                 rows.size() / (1 + random.nextInt(3)) + 1);
     }
 
-    static byte[] write(MessageType schema, List<Object[]> rows, ParquetProperties properties, CompressionCodecName codec, int groupRows)
+    static byte[] write(
+            MessageType schema,
+            List<Object[]> rows,
+            ParquetProperties properties,
+            CompressionCodecName codec,
+            int groupRows)
             throws IOException {
         Target target = new Target();
         var file = new ParquetFileWriter(target, schema, ParquetFileWriter.Mode.CREATE, 1, 0, null, properties);
@@ -72,7 +76,8 @@ final class RandomFile {
             List<Object[]> group = rows.subList(start, Math.min(rows.size(), start + groupRows));
             var pages = new ColumnChunkPageWriteStore(new Compressor(codec), schema, HEAP, 64);
             ColumnWriteStore columns = properties.newColumnWriteStore(schema, pages);
-            List<ColumnWriter> writers = descriptors.stream().map(columns::getColumnWriter).toList();
+            List<ColumnWriter> writers =
+                    descriptors.stream().map(columns::getColumnWriter).toList();
             for (Object[] row : group) {
                 for (int i = 0; i < row.length; i++) {
                     write(writers.get(i), row[i], 0, descriptors.get(i).getMaxDefinitionLevel());
@@ -156,7 +161,8 @@ final class RandomFile {
                     switch (codec) {
                         case SNAPPY -> Snappy.compress(bytes);
                         case ZSTD -> Zstd.compress(bytes);
-                        case LZ4_RAW -> LZ4Factory.safeInstance().fastCompressor().compress(bytes);
+                        case LZ4_RAW ->
+                            LZ4Factory.safeInstance().fastCompressor().compress(bytes);
                         default -> bytes;
                     });
         }
