@@ -2,6 +2,7 @@ package io.rondo.engine.merge;
 
 import io.rondo.api.Combiner;
 import io.rondo.engine.segment.SegmentCursor;
+import io.rondo.plan.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -35,6 +36,11 @@ final class FoldedMerge<K, V> {
 
     /** Moves to the next key. */
     boolean next() throws IOException {
+        return next(Long.MAX_VALUE);
+    }
+
+    /** The same, but an accumulator that outgrows so many bytes is left as it is, and its key comes again. */
+    boolean next(long maxMemory) throws IOException {
         if (!started) {
             started = true;
             more = merger.next();
@@ -59,6 +65,9 @@ final class FoldedMerge<K, V> {
             value = fold.combine(left, right);
             decoded = true;
             advance();
+            if (value instanceof Accumulator grown && grown.memory() > maxMemory) {
+                break;
+            }
         }
         return true;
     }

@@ -13,6 +13,9 @@ import java.util.List;
 
 /** Merges spills into one, and folds the values of equal keys if there is a fold. */
 public final class SpillMerge<K, V> {
+    /** A value is copied several times as it is written and read, so only the last merge folds a larger one further. */
+    private static final long MAX_ACCUMULATOR = 1 << 20;
+
     private final ShuffleShape<K, V> shape;
 
     public SpillMerge(ShuffleShape<K, V> shape) {
@@ -54,7 +57,7 @@ public final class SpillMerge<K, V> {
     }
 
     void write(FoldedMerge<K, V> folded, SegmentWriter writer) throws IOException {
-        while (folded.next()) {
+        while (folded.next(MAX_ACCUMULATOR)) {
             ByteOutput value = folded.encoded();
             writer.write(folded.key, 0, folded.keyLength, value.bytes, 0, value.position);
         }
