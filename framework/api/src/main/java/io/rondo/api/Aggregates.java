@@ -63,7 +63,7 @@ public final class Aggregates {
 
     /**
      * The exact percentile, as SQL's {@code percentile_cont}: between two numbers it is interpolated. A task holds all
-     * numbers of one group as doubles, and needs up to 32 bytes for each.
+     * numbers of one group as doubles, in 8 bytes each, for each percentile.
      *
      * @param fraction from 0, the smallest number, to 1, the largest
      */
@@ -77,8 +77,9 @@ public final class Aggregates {
     }
 
     /**
-     * The exact number of different results, which must have a type that keys may have. A task holds the different
-     * results of one group in memory.
+     * The exact number of different results, which must have a type that keys may have. As the only aggregate of
+     * records that are not yet grouped or sorted, it takes two shuffles and little memory. Otherwise a task holds the
+     * different results of one group, each in about 40 bytes and twice its own size.
      */
     public static <V, C> Aggregate<V, Long> countDistinct(Function1<? super V, C> of) {
         return new Aggregate<>(Kind.COUNT_DISTINCT, of);

@@ -2,7 +2,9 @@ package io.rondo.plan;
 
 import io.rondo.api.Aggregate;
 import io.rondo.api.Aggregated;
+import io.rondo.api.Aggregates;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
@@ -34,6 +36,9 @@ record AggregateSteps(
     private static final String VERB = "aggregate";
     private static final DataType INTEGER = DataType.of(Integer.class);
     private static final DataType VOID = DataType.of(Void.class);
+
+    /** A value of a group. */
+    record Member<K, V>(K key, V value) {}
 
     static AggregateSteps of(Aggregate<?, ?> aggregate) {
         return new AggregateSteps(
@@ -75,18 +80,20 @@ record AggregateSteps(
     }
 
     Flow ofEach(GroupSteps groups) {
+        if (onlyCountsDistinct() && groups.needsOwnShuffle()) {
+            return counting(member -> ((Member<?, ?>) member).value())
+                    .ofEach(new GroupSteps(distinctMembers(groups.input()), null, groups.grouping()));
+        }
         StepTypes types = groups.input().types().withValues(type);
         return groups.aggregate(VERB, new Statistics(aggregates, result).aggregation(), types, functions());
     }
 
     /** All records are one group of the only reducer, which thus knows if there were none. */
     Flow ofAll(Flow input) {
-        Flow keyed = input.mapKeys(
-                VERB,
-                new StepTypes(() -> INTEGER, input.types().values(), false),
-                null,
-                new Form.KeyBy(value -> 0),
-                (key, value, out) -> out.emit(0, value));
+        if (onlyCountsDistinct()) {
+            return counting(value -> value).ofAll(WholeDatasetSteps.distinct(extracted(input), 0));
+        }
+        Flow keyed = keyed(input, INTEGER, value -> 0);
         Statistics statistics = new Statistics(aggregates, result);
         return ofEach(new GroupSteps(keyed, null, Grouping.NONE.reducers(1)))
                 .then(
@@ -94,6 +101,56 @@ record AggregateSteps(
                         new Action.Each(() -> new OnlyResult(statistics), Code.CHANGES_KEYS),
                         new StepTypes(() -> VOID, type, false),
                         functions());
+    }
+
+    /**
+     * Whether a first shuffle can remove the repeated values and a second one count the rest. Then no task holds all
+     * values of a group, and all tasks share those of a large one.
+     */
+    private boolean onlyCountsDistinct() {
+        return aggregates.size() == 1 && aggregates.get(0).kind() == Aggregate.Kind.COUNT_DISTINCT;
+    }
+
+    /** These steps with a plain count in place of the only aggregate. */
+    private AggregateSteps counting(Function1<Object, Object> of) {
+        return new AggregateSteps(List.of(Aggregates.count(of)), result, type);
+    }
+
+    /** Replaces each value by what the only aggregate extracts from it. */
+    @SuppressWarnings("unchecked")
+    private Flow extracted(Flow input) {
+        Function1<Object, Object> of =
+                (Function1<Object, Object>) aggregates.get(0).of();
+        DataType values = ResultTypes.of(of, "countDistinct");
+        return input.mapValues(
+                VERB,
+                input.types().withValues(() -> values),
+                of,
+                new Form.MapValue(of),
+                (key, value, out) -> out.emit(key, of.apply(value)));
+    }
+
+    /** Each pair of a key and an extracted value once, under that key. Nulls stay, so that no group is lost. */
+    private Flow distinctMembers(Flow input) {
+        input.refusePositions(VERB);
+        Flow values = extracted(input);
+        DataType member = new DataType(Member.class, List.of(values.keyType(), values.valueType()));
+        Flow members = values.mapValues(
+                VERB,
+                values.types().withValues(() -> member),
+                null,
+                new Form.MapWithKey(Member::new),
+                (key, value, out) -> out.emit(key, new Member<>(key, value)));
+        return keyed(WholeDatasetSteps.distinct(members, 0), input.keyType(), one -> ((Member<?, ?>) one).key());
+    }
+
+    private static Flow keyed(Flow input, DataType keys, Function1<Object, Object> key) {
+        return input.mapKeys(
+                VERB,
+                new StepTypes(() -> keys, input.types().values(), false),
+                null,
+                new Form.KeyBy(key),
+                (before, value, out) -> out.emit(key.apply(value), value));
     }
 
     /** Passes on the result of the only group without its key, or else gives the result of no values. */

@@ -48,6 +48,11 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return input.keys() != Keys.SCATTERED && grouping.isPlain() && grouping.reducers() == 0;
     }
 
+    /** Whether the groups need a shuffle of their own, which may take their values in any order and form. */
+    boolean needsOwnShuffle() {
+        return !isAlreadyGrouped() && last == null && !grouping.sortsGroups() && grouping.combiner() == null;
+    }
+
     private ShuffleFormat format() {
         return grouping.format(input.keyType(), Codecs.value(input.valueType()));
     }

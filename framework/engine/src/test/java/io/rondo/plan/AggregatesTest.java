@@ -162,6 +162,19 @@ class AggregatesTest {
     }
 
     @Test
+    void aDistinctCountOnItsOwnSkipsNullsAndKeepsTheirGroups() throws Exception {
+        var residues = countDistinct((Long n) -> n % 3 == 0 ? null : "r" + n % 6);
+        assertEquals(
+                "0:0 has 0;1:1 has 2;2:2 has 2",
+                run(
+                        30,
+                        numbers -> numbers.groupBy(n -> n % 3)
+                                .aggregate(List.of(residues), (key, of) -> key + " has " + of.get(residues))));
+        assertEquals("4", run(30, numbers -> numbers.aggregate(residues)));
+        assertEquals("0", run(0, numbers -> numbers.aggregate(residues)));
+    }
+
+    @Test
     void anAggregateOfAllRecordsCanBeLookedUp() throws Exception {
         assertEquals("3:3;4:4", run(5, numbers -> {
             Lookup<Void, Double> mean = numbers.aggregate(mean(n -> n)).lookup();

@@ -45,6 +45,7 @@ class StepsTest {
     private enum Case {
         NULL_STRINGS,
         NULL_AGGREGATES,
+        NOTHING_TO_AGGREGATE,
         MUTABLE_VALUES,
         REUSED_VALUES,
         HUGE_GROUP,
@@ -79,6 +80,7 @@ class StepsTest {
                             .groupBy(n -> n % 2)
                             .reducers(1)
                             .aggregate(count(), min(n -> n == 3 ? n : null), (all, least) -> all + " " + least);
+                case NOTHING_TO_AGGREGATE -> numbers(0).aggregate(count());
                 case MUTABLE_VALUES -> {
                     var arrays = numbers(1).map(n -> new long[] {5});
                     yield arrays.map(array -> ++array[0]).union(arrays.map(array -> ++array[0]));
@@ -167,6 +169,7 @@ class StepsTest {
     @CsvSource({
         "NULL_STRINGS, 0;1:one;",
         "NULL_AGGREGATES, 0:2 null;1:2 3;",
+        "NOTHING_TO_AGGREGATE, 0;",
         "MUTABLE_VALUES, 0:6;0:6;",
         "MUTABLE_JOIN, 0:6;0:6;1:0;",
         "REUSED_VALUES, 0:0;0:1;",

@@ -1,5 +1,6 @@
 package io.rondo.testing.graph;
 
+import io.rondo.api.Aggregate;
 import io.rondo.api.Aggregates;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
@@ -49,6 +50,9 @@ enum RandomStep {
     COUNT,
     AGGREGATE,
     MOMENTS,
+    LIST_OF_AGGREGATES,
+    COUNT_DISTINCT,
+    AGGREGATE_OF_ALL,
     TOP_OF_GROUP,
     SECONDARY_SORT,
     SESSIONS,
@@ -161,6 +165,25 @@ enum RandomStep {
                                 Aggregates.mean(value -> value),
                                 Aggregates.deviation(value -> value),
                                 RandomStep::rounded);
+            case LIST_OF_AGGREGATES -> {
+                Aggregate<Long, Long> odd = Aggregates.count(value -> value % 2 == 0 ? null : value);
+                Aggregate<Long, Long> bits = Aggregates.fold(value -> value, (left, other) -> left ^ other);
+                Aggregate<Long, Long> residues = Aggregates.countDistinct(value -> value % 1000);
+                Aggregate<Long, Double> median = Aggregates.median(value -> value);
+                yield rows.byKey()
+                        .aggregate(
+                                List.of(odd, bits, residues, median),
+                                (key, of) -> Row.chain(
+                                        List.of(of.get(odd) + key.length(), of.get(bits), of.get(residues), (long)
+                                                (2 * of.get(median)))));
+            }
+            case COUNT_DISTINCT ->
+                rows.byKey().aggregate(Aggregates.countDistinct(value -> value % 3 == 0 ? null : value % 50));
+            case AGGREGATE_OF_ALL ->
+                rows.aggregate(Aggregates.sum(value -> value))
+                        .map(sum -> sum == null ? 0 : sum % 1_000_003)
+                        .union(rows.aggregate(Aggregates.countDistinct(value -> value)))
+                        .keyBy(value -> keyOf(value, n));
             case TOP_OF_GROUP -> rows.byKey().top(n, value -> -value);
             case SECONDARY_SORT ->
                 rows.byKey().sortedByDescending(value -> -value).mapGroups(Row::chain);
@@ -242,6 +265,22 @@ enum RandomStep {
                                                 .distinct()
                                                 .count())));
                     case MOMENTS -> each(groups, RandomStep::moments);
+                    case LIST_OF_AGGREGATES ->
+                        groups.entrySet().stream()
+                                .map(group -> new Row(group.getKey(), summary(group.getKey(), group.getValue())));
+                    case COUNT_DISTINCT ->
+                        each(
+                                groups,
+                                values -> values.stream()
+                                        .filter(value -> value % 3 != 0)
+                                        .map(value -> value % 50)
+                                        .distinct()
+                                        .count());
+                    case AGGREGATE_OF_ALL ->
+                        Stream.of(
+                                        rows.stream().mapToLong(Row::value).sum() % 1_000_003,
+                                        all.map(Row::value).distinct().count())
+                                .map(value -> new Row(keyOf(value, n), value));
                     case TOP_OF_GROUP ->
                         several(groups, values -> values.stream().limit(n));
                     case SECONDARY_SORT -> each(groups, Row::chain);
@@ -313,6 +352,14 @@ enum RandomStep {
             }
         }
         return lengths.stream();
+    }
+
+    private static long summary(String key, List<Long> sorted) {
+        return Row.chain(List.of(
+                sorted.stream().filter(value -> value % 2 != 0).count() + key.length(),
+                sorted.stream().reduce(0L, (left, right) -> left ^ right),
+                sorted.stream().map(value -> value % 1000).distinct().count(),
+                sorted.get(sorted.size() / 2) + sorted.get((sorted.size() - 1) / 2)));
     }
 
     private static long moments(List<Long> values) {
