@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Aggregate;
 import io.rondo.api.Dataset;
+import io.rondo.api.Grouped;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Lookup;
 import io.rondo.api.Range;
@@ -172,6 +173,16 @@ class AggregatesTest {
                                 .aggregate(List.of(residues), (key, of) -> key + " has " + of.get(residues))));
         assertEquals("4", run(30, numbers -> numbers.aggregate(residues)));
         assertEquals("0", run(0, numbers -> numbers.aggregate(residues)));
+    }
+
+    @Test
+    void decimalsAreDistinctByValueInANullGroupToo() throws Exception {
+        var prices = countDistinct((Long n) -> BigDecimal.valueOf(n / 4).setScale(n.intValue() % 4));
+        Function<Dataset<Long, Long>, Grouped<String, Long>> groups =
+                numbers -> numbers.groupBy(n -> n < 12 ? null : "late");
+        assertEquals("3;late:2", run(20, groups.andThen(both -> both.aggregate(prices))));
+        assertEquals("3;late:2", run(20, groups.andThen(both -> both.aggregate(prices, count(), (few, all) -> few))));
+        assertEquals("5", run(20, numbers -> numbers.aggregate(prices)));
     }
 
     @Test
