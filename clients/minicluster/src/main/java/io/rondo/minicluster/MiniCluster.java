@@ -52,6 +52,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -60,6 +62,9 @@ import java.util.function.UnaryOperator;
  */
 public final class MiniCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Longer than an election takes if nothing is wrong. */
+    private static final Duration ELECTION = Duration.ofSeconds(2);
 
     private final MiniClusterSettings shape;
     private final Closer closer = new Closer();
@@ -92,7 +97,7 @@ public final class MiniCluster implements AutoCloseable {
         try {
             Settings settings = shape.settings();
             zooKeeperSecret = zooKeeperSecret(shape.data().resolve("secrets/all"));
-            zooKeeper = closer.add(EmbeddedZooKeeper.start(shape.data().resolve("zookeeper"), 0, zooKeeperSecret));
+            zooKeeper = closer.add(startZooKeeper());
             for (int i = 0; i < shape.nodes(); i++) {
                 startNode(i);
             }
@@ -103,10 +108,18 @@ public final class MiniCluster implements AutoCloseable {
                     seeds, networks.rpc(PeerRole.MASTER), networks.bulk(PeerRole.MASTER), storeSettings(settings)));
             storages = new Storages(store);
             shape.export().ifPresent(this::importNames);
-            StorageReadiness.await(new NamespaceClient(seeds, networks.rpc(PeerRole.MASTER), TIMEOUT), seeds);
+            boolean recovers = !shape.temporary() || shape.export().isPresent();
+            if (recovers) { // the masters may read their state from the store
+                awaitNodes(seeds);
+            }
             for (int i = 0; i < shape.masters(); i++) {
                 startMaster(i);
             }
+            if (!recovers) {
+                awaitNodes(seeds);
+            }
+            awaitBriefly(CompletableFuture.anyOf(
+                    masters.stream().map(JobMaster::firstTerm).toArray(CompletableFuture<?>[]::new)));
             jobs = JobClient.connect(masterAddresses(), networks.rpc(PeerRole.CLIENT));
             for (int i = 0; i < shape.workers(); i++) {
                 startWorker(i);
@@ -126,6 +139,25 @@ public final class MiniCluster implements AutoCloseable {
     /** Starts a cluster with other networks, for example so that other processes can reach it. */
     public static MiniCluster start(MiniClusterSettings shape, Networks networks) {
         return new MiniCluster(shape, shape.takeDirectory(), networks, true);
+    }
+
+    private EmbeddedZooKeeper startZooKeeper() {
+        Path data = shape.data().resolve("zookeeper");
+        return shape.temporary()
+                ? EmbeddedZooKeeper.startTemporary(data, zooKeeperSecret)
+                : EmbeddedZooKeeper.start(data, 0, zooKeeperSecret);
+    }
+
+    private void awaitNodes(List<Address> seeds) {
+        awaitBriefly(CompletableFuture.allOf(
+                nodes.values().stream().map(running -> running.node().joined()).toArray(CompletableFuture<?>[]::new)));
+        StorageReadiness.await(new NamespaceClient(seeds, networks.rpc(PeerRole.MASTER), TIMEOUT), seeds);
+    }
+
+    /** Only saves time: clients that ask a daemon too early pause before they ask again. */
+    private static void awaitBriefly(CompletableFuture<?> event) {
+        event.completeOnTimeout(null, ELECTION.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private StoreSettings storeSettings(Settings settings) {
@@ -172,9 +204,10 @@ public final class MiniCluster implements AutoCloseable {
         List<Path> data = List.of(shape.data().resolve("storage-" + number));
         Closer running = closer.add(new Closer());
         Coordination coordination = running.add(connect());
+        StorageNodeSettings settings =
+                StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
         StorageNode node = running.add(StorageNode.start(
-                change.apply(StorageNodeSettings.of(
-                        shape.settings(), data, networks.bind(), networks.host(), shape.nodes())),
+                change.apply(shape.temporary() ? settings.withoutSync() : settings),
                 networks.rpc(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
                 coordination));

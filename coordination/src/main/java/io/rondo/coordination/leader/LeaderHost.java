@@ -47,6 +47,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
     private final ScheduledExecutorService elections;
     private final Backoff backoff;
     private final LeaderMetrics metrics;
+    private final CompletableFuture<Void> firstTerm = new CompletableFuture<>();
     private CompletableFuture<Optional<Coordination.LeaderHint>> lookUp =
             CompletableFuture.completedFuture(Optional.empty());
 
@@ -126,6 +127,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
                 failure = null;
                 leading = new Leading<>(term, loop);
                 serving.complete(null);
+                firstTerm.complete(null);
             } catch (RuntimeException | Error e) {
                 // Any failure ends the term: a leader without a loop would keep others from leading.
                 if (term.isOver()) {
@@ -269,6 +271,11 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         };
         return Stream.concat(Stream.of(metrics, whileLeading), coordination.monitored().stream())
                 .toList();
+    }
+
+    /** Completes when this process takes commands for the first time, which may be never. */
+    public CompletableFuture<Void> firstTerm() {
+        return firstTerm.copy();
     }
 
     public Optional<Term> term() {

@@ -99,7 +99,7 @@ public final class EnsembleServer implements AutoCloseable {
         Peer(Path data, byte[] secret, Optional<Certificates> certificates) throws IOException {
             this.certificates = certificates;
             this.secret = secret;
-            this.storage = new FailStopStorage(data);
+            this.storage = FailStopStorage.durable(data);
         }
 
         @Override

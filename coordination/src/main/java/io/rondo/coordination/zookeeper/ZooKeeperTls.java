@@ -19,7 +19,7 @@ final class ZooKeeperTls {
     private ZooKeeperTls() {}
 
     static ZKClientConfig clientConfig(Optional<Bundle> bundle) {
-        ZKClientConfig config = new ZKClientConfig();
+        ZKClientConfig config = new SystemClientConfig();
         if (bundle.isPresent()) {
             config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Calls the namespace leader. Finds it, and retries for the given timeout while there is none. */
@@ -39,6 +40,9 @@ public final class NamespaceClient {
     private final Set<CompletableFuture<NamespaceReply>> sent = ConcurrentHashMap.newKeySet();
     private final KnownLeader leader = new KnownLeader();
     private final ChunkTokenCache tokens = new ChunkTokenCache();
+
+    /** Completes when the pauses between tries should end. */
+    private final AtomicReference<CompletableFuture<Void>> news = new AtomicReference<>(new CompletableFuture<>());
 
     /** Calls as the user of this process. */
     public NamespaceClient(List<Address> seeds, RpcNetwork network, Duration timeout) {
@@ -85,6 +89,7 @@ public final class NamespaceClient {
         RondoException failure = null;
         RondoException unreadable = null;
         while (true) {
+            CompletableFuture<Void> wakeUp = news.get();
             for (Address candidate : candidates()) {
                 try {
                     NamespaceReply reply = network.client(candidate)
@@ -113,25 +118,19 @@ public final class NamespaceClient {
                         "No namespace leader of the store answers at " + seeds.get() + ": " + failure.getMessage(),
                         failure);
             }
-            pause(pause);
+            pause(pause, wakeUp);
             pause = Math.min(MAX_PAUSE, 2 * pause);
         }
     }
 
-    /**
-     * Waits the whole time. One call of park may return early because of a permit left by the RPC before. An interrupt
-     * is restored afterwards.
-     */
-    private static void pause(long nanos) {
-        long end = System.nanoTime() + nanos;
-        boolean interrupted = false;
-        for (long left = nanos; left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
-            interrupted |= Thread.interrupted();
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+    /** An interrupt does not end the pause, and is kept. */
+    private static void pause(long nanos, CompletableFuture<Void> wakeUp) {
+        wakeUp.copy().completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).join();
+    }
+
+    /** Lets the calls that wait for a leader try again at once. */
+    public void retryNow() {
+        news.getAndSet(new CompletableFuture<>()).complete(null);
     }
 
     /**

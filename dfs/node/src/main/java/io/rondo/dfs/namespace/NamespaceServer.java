@@ -166,6 +166,11 @@ public final class NamespaceServer implements AutoCloseable {
         }
     }
 
+    /** Completes when this process first leads, which may be never. Call it after {@link #campaign}. */
+    public CompletableFuture<Void> firstTerm() {
+        return host.firstTerm();
+    }
+
     /** Whether this process leads and has recovered. */
     public boolean leads() {
         return host != null && host.term().isPresent();

@@ -53,6 +53,7 @@ final class NodeReporter implements AutoCloseable {
     private final Repairer repairer;
     private final Runnable allFailed;
     private final LastContact leader = new LastContact();
+    private final CompletableFuture<Void> accepted = new CompletableFuture<>();
     private final String proposedCluster = UUID.randomUUID().toString();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("node-report"));
@@ -83,6 +84,11 @@ final class NodeReporter implements AutoCloseable {
         this.tables = tables;
         this.repairer = repairer;
         this.allFailed = allFailed;
+    }
+
+    /** Completes when the namespace leader has accepted a report for the first time. */
+    CompletableFuture<Void> joined() {
+        return accepted.copy();
     }
 
     LastContact leader() {
@@ -162,6 +168,7 @@ final class NodeReporter implements AutoCloseable {
                 LOG.warn("The namespace leader accepts this node again");
             }
             leader.answered();
+            accepted.complete(null);
             lastRefusal = "";
             if (execution.isDone()) {
                 execution = CompletableFuture.runAsync(() -> execute(answer), deletions);

@@ -160,6 +160,7 @@ public final class StorageNode implements AutoCloseable {
                 new ChunkSnapshotStore(
                         () -> namespace.leads() ? leading : recovering, members, RondoFileStore.snapshotDeleter(calls)),
                 chunks::readAll);
+        namespace.firstTerm().thenRun(calls::retryNow);
         DeleteOrderExecutor orders = new DeleteOrderExecutor(checkpoint, store, endedTransactions, calls, chunks);
         NodeChunks stored = new NodeChunks(store, checkpoint, orders);
         repairer = parts.add(new Repairer(
@@ -211,6 +212,11 @@ public final class StorageNode implements AutoCloseable {
                     ended.complete(null);
                 })
                 .start();
+    }
+
+    /** Completes when the namespace leader has accepted this node. */
+    public CompletableFuture<Void> joined() {
+        return reporter.joined();
     }
 
     /** Completes when the node has stopped because all its volumes have failed. */

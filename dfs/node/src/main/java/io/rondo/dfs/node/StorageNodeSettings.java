@@ -54,6 +54,24 @@ public record StorageNodeSettings(
                         settings.bytes(SettingKey.SCRUB_RATE)));
     }
 
+    /** A copy for a node whose chunks need not survive a loss of power. */
+    public StorageNodeSettings withoutSync() {
+        return new StorageNodeSettings(
+                data,
+                disk,
+                bind,
+                host,
+                rack,
+                weight,
+                replication,
+                writeQuorum,
+                diskReserve,
+                false,
+                deadAfter,
+                trash,
+                repair);
+    }
+
     /** A copy with other directories and disk operations. */
     public StorageNodeSettings with(List<Path> directories, DiskOperations operations) {
         return new StorageNodeSettings(

@@ -171,6 +171,11 @@ public final class JobMaster implements AutoCloseable {
         return new JobMaster(settings, network, coordination, store, snapshots, control);
     }
 
+    /** Completes when this master first leads, which may be never. */
+    public CompletableFuture<Void> firstTerm() {
+        return host.firstTerm();
+    }
+
     public Address address() {
         return address;
     }

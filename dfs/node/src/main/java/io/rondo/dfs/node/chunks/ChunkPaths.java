@@ -4,7 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.placement.SlotTable;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +35,7 @@ final class ChunkPaths {
     }
 
     static String directory(int number) {
-        return String.format(Locale.ROOT, "%02x", number);
+        return HexFormat.of().toHexDigits((byte) number);
     }
 
     static String of(ChunkId id) {
