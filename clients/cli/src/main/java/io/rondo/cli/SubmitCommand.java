@@ -18,6 +18,7 @@ import io.rondo.command.SettingOptions;
 import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.minicluster.EmbeddedEngine;
 import io.rondo.plan.Plans;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -101,11 +103,11 @@ public final class SubmitCommand extends Command {
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
                 ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"))) {
             interruption.cleansUp(packer::close);
-            return submit(line, spark, words(line.getArgList(), paths(line, "libjars"), packer), interruption);
+            return submit(line, spark, packer, interruption);
         }
     }
 
-    private ExitCode submit(CommandLine line, boolean spark, Arguments words, JobShutdownHook interruption)
+    private ExitCode submit(CommandLine line, boolean spark, ProgramPacker packer, JobShutdownHook interruption)
             throws Exception {
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
@@ -116,11 +118,32 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("queue")) {
             engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
         }
-        if (SettingOptions.with(engine).has(SettingKey.CLUSTER)) {
+        Settings settings = SettingOptions.with(engine);
+        if (settings.has(SettingKey.CLUSTER)) {
             Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
+        if (spark || settings.has(SettingKey.CLUSTER) || line.hasOption("explain")) {
+            Supplier<Engine> opening = () -> spark
+                    ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
+                    : ClusterEngine.connect(settings);
+            return submit(line, words(line, packer), job, settings, opening, interruption);
+        }
+        try (Engine embedded = EmbeddedEngine.start(settings)) { // it starts while the program is compiled and checked
+            interruption.connected(embedded, embedded::close);
+            return submit(line, words(line, packer), job, settings, () -> embedded, interruption);
+        }
+    }
+
+    private ExitCode submit(
+            CommandLine line,
+            Arguments words,
+            Map<String, String> job,
+            Settings settings,
+            Supplier<Engine> engine,
+            JobShutdownHook interruption)
+            throws Exception {
         try (URLClassLoader loader = LoadedProgram.classLoader(
                 words.classPath(), Thread.currentThread().getContextClassLoader())) {
             Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);
@@ -132,7 +155,6 @@ public final class SubmitCommand extends Command {
                 checkProgram(LoadedProgram.asProgram(type), line, words);
             }
             if (line.hasOption("explain")) {
-                Settings settings = SettingOptions.with(engine);
                 Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
                 JobRequest request = JobRequest.of(
                         new LoadedProgram(program, loader),
@@ -141,11 +163,9 @@ public final class SubmitCommand extends Command {
                         job,
                         settings,
                         false);
-                return print(spark ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
+                return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }
-            Engine opened = spark
-                    ? EngineProvider.named(SPARK, "rondo-spark").start(SettingOptions.with(engine))
-                    : open(SettingOptions.with(engine));
+            Engine opened = engine.get();
             ReportingEngine reporting =
                     new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
             try (Rondo rondo = Rondo.on(reporting)) {
@@ -185,12 +205,6 @@ public final class SubmitCommand extends Command {
                     null);
         }
         return spark;
-    }
-
-    private static Engine open(Settings settings) {
-        return settings.has(SettingKey.CLUSTER)
-                ? ClusterEngine.connect(settings)
-                : EngineProvider.embedded().start(settings);
     }
 
     private static void checkProgram(Class<? extends Program> program, CommandLine line, Arguments words) {
@@ -279,7 +293,9 @@ public final class SubmitCommand extends Command {
 
     private record Arguments(List<Path> classPath, String programClass, List<String> arguments) {}
 
-    private static Arguments words(List<String> words, List<Path> libraries, ProgramPacker packer) {
+    private static Arguments words(CommandLine line, ProgramPacker packer) {
+        List<String> words = line.getArgList();
+        List<Path> libraries = paths(line, "libjars");
         if (words.isEmpty()) {
             throw new UsageException("Name a source file, a directory, a jar, or the word examples.", null);
         }

@@ -25,16 +25,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Turns a program and its arguments into a submission: plans the job, and writes its files to the store. */
 public final class JobPreparation {
     private static final int WRITE_ACCESS = 2;
 
-    private final FileStore store;
+    private final Supplier<FileStore> store;
     private final Function<String, Storage> storages;
     private final PathResolution paths;
 
     public JobPreparation(FileStore store, Function<String, Storage> storages, PathResolution paths) {
+        this(() -> store, storages, paths);
+    }
+
+    /** @param store may block until the store has started; a job on other storages is planned before it is asked */
+    public JobPreparation(Supplier<FileStore> store, Function<String, Storage> storages, PathResolution paths) {
         this.store = store;
         this.storages = storages;
         this.paths = paths;
@@ -54,7 +60,7 @@ public final class JobPreparation {
 
     private JobSubmission prepared(JobRequest request) {
         PlannedJob job = new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)));
-        JobSubmission submission = submission(request, job, new Artifacts(store, paths.local()));
+        JobSubmission submission = submission(request, job, new Artifacts(store.get(), paths.local()));
         write(
                 submission.jobFile(),
                 Wire.of(JobFile.class)
@@ -94,15 +100,15 @@ public final class JobPreparation {
     private void requireWritable(OutputTarget output) {
         if (output.inStore()) {
             StorePath path = StorePath.of(StoreUri.path(output.uri()));
-            store.checkAccess(path.toString(), WRITE_ACCESS);
+            store.get().checkAccess(path.toString(), WRITE_ACCESS);
             if (output.overwrite()) { // the present output is removed from its directory
-                store.checkAccess(path.toString(), NamespaceRequest.CheckAccess.REMOVE);
+                store.get().checkAccess(path.toString(), NamespaceRequest.CheckAccess.REMOVE);
             }
         }
     }
 
     private void write(String path, byte[] bytes) {
-        try (FileStore.StoreOutput out = store.create(path, false, Artifacts.MODE)) {
+        try (FileStore.StoreOutput out = store.get().create(path, false, Artifacts.MODE)) {
             out.write(bytes, 0, bytes.length);
         } catch (IOException e) {
             throw new RondoException(
