@@ -27,6 +27,14 @@ record Properties(List<Property> all, MethodHandle constructor) {
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
+    /** Each task asks again, and new method handles would have to be compiled again too. */
+    private static final ClassValue<Optional<Properties>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Optional<Properties> computeValue(Class<?> type) {
+            return find(type);
+        }
+    };
+
     /** @param get reads the component: takes an Object and returns an Object */
     record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
         /** The component of a value. */
@@ -54,6 +62,10 @@ record Properties(List<Property> all, MethodHandle constructor) {
 
     /** Empty if the class is none of these, or if its components are not all of its state. */
     static Optional<Properties> of(Class<?> type) {
+        return KNOWN.get(type);
+    }
+
+    private static Optional<Properties> find(Class<?> type) {
         try {
             if (type.isRecord()) {
                 return Optional.of(ofRecord(type));

@@ -25,6 +25,14 @@ import java.util.stream.Collectors;
 public final class RowType<R> implements ColumnType {
     private static final int LISTED_COLUMNS = 40;
 
+    /** Each task asks again, and new method handles would have to be compiled again too. */
+    private static final ClassValue<RowType<?>> KNOWN = new ClassValue<>() {
+        @Override
+        protected RowType<?> computeValue(Class<?> type) {
+            return new RowType<>(type, ColumnTypes.fields(DataType.of(type), 0));
+        }
+    };
+
     /**
      * A component of the record.
      *
@@ -54,8 +62,9 @@ public final class RowType<R> implements ColumnType {
      *
      * @throws IllegalPlan if it is no record, or has a component that cannot be a column
      */
+    @SuppressWarnings("unchecked")
     public static <R> RowType<R> of(Class<R> type) {
-        return new RowType<>(type, ColumnTypes.fields(DataType.of(type), 0));
+        return (RowType<R>) KNOWN.get(type);
     }
 
     RowType(Class<R> javaClass, List<Field> fields) {
