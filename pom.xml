@@ -595,6 +595,10 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
+            <compilerArgs>
+              <!-- By default each new shape of string concatenation makes classes when it first runs, which slows the start. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -705,7 +709,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <showWarnings>true</showWarnings>
-                <compilerArgs>
+                <compilerArgs combine.children="append">
                   <arg>-Xlint:all,-processing,-serial,-classfile</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>

@@ -4,7 +4,7 @@
 # An installation, which is the unpacked archive, has its jars in lib/ and builds nothing.
 
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
 installed='' jars=$root/.rondo archive=''
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
@@ -143,9 +143,9 @@ copy_jars() { # a module's target, directory, the directory whose jars are left 
   [ ${#missing[@]} -eq 0 ] || cp "${missing[@]}" "$2"
 }
 
-# Makes an archive of the classes that small jobs load (class data sharing). A job starts in three quarters of the time with it, and a
-# client of a cluster in half. The archive is valid for these jars, their directory and this Java only, so it is made again when one of
-# them has changed. Without a valid one the JVM loads classes from the jars.
+# Makes an archive of the classes that small jobs load: an AOT cache from Java 25 on, which also has them linked, and else one for class
+# data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
+# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
 archive_classes() {
   local key directory=$root/.rondo
   key=$(class_archive_key)
@@ -187,15 +187,36 @@ class_archive_key() {
 use_class_archive() { # directory, key
   local made
   [ -r "$1/classes.of" ] && read -r made <"$1/classes.of" && [ "$made" = "$2" ] || return 1
-  if [ -r "$1/classes.jsa" ]; then archive=$1/classes.jsa; fi
+  for made in "$1/classes.jsa" "$1/classes.aot"; do
+    if [ -r "$made" ]; then archive=$made; fi
+  done
+}
+
+# The JVM ignores an AOT cache if it was made with other exports, so all get the one that reserve_standard_output needs.
+results_export=--add-exports=java.base/sun.nio.ch=ALL-UNNAMED
+
+# Adds the flags that use the archive; ClassArchive.java has the same.
+archive_flags() {
+  case "$archive" in
+  *.aot) flags+=("-XX:AOTCache=$archive" '-Xlog:aot*=off:stderr' "$results_export") ;;
+  *.jsa) flags+=("-XX:SharedArchiveFile=$archive") ;;
+  esac
 }
 
 make_class_archive() { # directory
-  local work version trained="$jars/engine/*"
+  local work version name=classes.jsa trained="$jars/engine/*"
+  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
+  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
   printf 'Preparing a quick start at this place, once...\n' >&2
-  rm -f "$1/classes.of" "$1/classes.jsa"
+  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot"
   work=$(mktemp -d) || return 0
   engine_flags 256
+  if [ "${version:-17}" -ge 25 ]; then
+    name=classes.aot
+    flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
+  else
+    flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
+  fi
   same_locale
   # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
   # that leads to the real jars afterwards.
@@ -204,17 +225,14 @@ make_class_archive() { # directory
     trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  if RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" -XX:ArchiveClassesAtExit="$work/classes.jsa" \
+  if RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
     io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
-    mv -f "$work/classes.jsa" "$1/" 2>/dev/null || rm -f "$1/classes.jsa"
+    mv -f "$work/$name" "$1/" 2>/dev/null || rm -f "$1/$name"
   fi
   if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
   chmod -R u+w "$work"
   rm -rf "$work"
-  [ -f "$1/classes.jsa" ] && return 0
-  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
-  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
 }
 
 # A quarter of the memory, between 256 MiB and 2 GiB, but never more than half.
@@ -231,8 +249,12 @@ heap_megabytes() { # root of /proc and /sys, for tests
 
 # The machine's memory, or less if a container or another control group limits it.
 memory_megabytes() { # as above
-  local total=4096 limit
-  [ -r "${1:-}/proc/meminfo" ] && total=$(($(awk '/^MemTotal/ {print $2}' "${1:-}/proc/meminfo") / 1024))
+  local total=4096 limit name kilobytes
+  if [ -r "${1:-}/proc/meminfo" ]; then
+    while read -r name kilobytes _; do
+      if [ "$name" = MemTotal: ]; then total=$((kilobytes / 1024)) && break; fi
+    done <"${1:-}/proc/meminfo"
+  fi
   for limit in $(memory_limits "$@"); do
     case "$limit" in *[!0-9]*) continue ;; esac # "max"
     [ $((limit >> 20)) -lt "$total" ] && total=$((limit >> 20))
@@ -242,7 +264,7 @@ memory_megabytes() { # as above
 
 # Limits in bytes of this process's control group and of those around it, of version 1 and 2.
 memory_limits() { # as above
-  local controllers group directory file
+  local controllers group directory file limit
   [ -r "${1:-}/proc/self/cgroup" ] || return 0
   while IFS=: read -r _ controllers group; do
     case ",$controllers," in
@@ -250,7 +272,9 @@ memory_limits() { # as above
     *,memory,*) directory=${1:-}/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
     *) continue ;;
     esac
-    while cat "$directory$group/$file" 2>/dev/null || true && [ -n "$group" ]; do
+    while :; do
+      if read -r limit 2>/dev/null <"$directory$group/$file"; then echo "$limit"; fi
+      [ -n "$group" ] || break
       group=${group%/*}
     done
   done <"${1:-}/proc/self/cgroup"
@@ -264,6 +288,7 @@ engine_flags() { # heap in MiB; why these, see JvmFlags.java
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark
     -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:InlineSmallCode=1000
+    -Dsun.reflect.inflationThreshold=1000
     "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
   local huge_pages=
   read -r huge_pages 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || true
@@ -271,7 +296,7 @@ engine_flags() { # heap in MiB; why these, see JvmFlags.java
 }
 
 client_flags() {
-  flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -Xmx512m)
+  flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m)
 }
 
 # The same results, file names and messages in each language and alphabet, also for what is started from here. Java takes them from the
@@ -289,7 +314,7 @@ same_locale() {
 # Child processes and native code of a job write to descriptor 1 whatever System.out is. So that becomes standard error, and the
 # command prints its result to descriptor 3.
 reserve_standard_output() {
-  flags+=(--add-exports=java.base/sun.nio.ch=ALL-UNNAMED -Dio.rondo.results-descriptor=3)
+  flags+=("$results_export" -Dio.rondo.results-descriptor=3)
   exec 3>&1 1>&2
 }
 
@@ -297,10 +322,15 @@ run() { # main class, arguments
   local main=$1
   shift
   same_locale
+  # The JVM does not start if options of class data sharing come with an AOT cache.
+  case "$archive ${RONDO_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+  *'.aot '*-Xshare* | *'.aot '*-XX:Shared* | *'.aot '*-XX:AOT* | *'.aot '*-XX:DumpLoadedClassList*) archive='' ;;
+  esac
+  archive_flags
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
-  exec "$java" "${flags[@]}" "${quiet_flags[@]}" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+  exec "$java" "${quiet_flags[@]}" "${flags[@]}" \
     -Djava.util.logging.config.file="$root/bin/lib/logging.properties" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }
 

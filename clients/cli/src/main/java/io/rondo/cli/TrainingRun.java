@@ -10,6 +10,7 @@ import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
+import io.rondo.client.JobFailed;
 import io.rondo.command.ExitCode;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ThreadCluster;
@@ -31,13 +32,13 @@ final class TrainingRun {
     private TrainingRun() {}
 
     /** @param args the directory to work in */
-    public static void main(String[] args) throws GeneralSecurityException, IOException {
+    public static void main(String[] args)
+            throws GeneralSecurityException, IOException, InterruptedException, JobFailed {
         Path directory = Path.of(args[0]);
         Path input = Files.writeString(directory.resolve("in"), "some words\n");
         boolean succeeded =
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
-        succeeded &= submit(
-                "-D", "rondo.cluster=", "examples", "join", input.toString(), input.toString(), directory + "/joined");
+        TrainingTables.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();
             succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");

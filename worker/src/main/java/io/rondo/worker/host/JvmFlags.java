@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *       second of a job.
  *   <li>The optimising compiler does not inline a method that already has more than 1,000 bytes of machine code. The
  *       steps of a task call each other in a row, and each would otherwise be inlined again into every earlier step.
+ *   <li>Java 17 makes a class for a method that reflection has called 15 times, which the first messages of a job
+ *       would do for dozens of methods. The limit is raised to a thousand calls.
  *   <li>The heap asks for huge pages where Linux gives them on request. They save page faults, and misses of the TLB
  *       in large hash tables.
  * </ul>
@@ -58,6 +60,7 @@ public final class JvmFlags {
                 "-XX:Tier4CompileThreshold=150000",
                 "-XX:Tier4BackEdgeThreshold=400000",
                 "-XX:InlineSmallCode=1000",
+                "-Dsun.reflect.inflationThreshold=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));
         if (hugePagesOnRequest()) {
             flags.add("-XX:+UseTransparentHugePages");

@@ -25,6 +25,13 @@ class JvmFlagsTest {
         assertEquals(JvmFlags.QUIET, words(":", "quiet_flags"));
     }
 
+    @Test
+    void theScriptUsesBothKindsOfArchiveInTheSameWay() throws IOException, InterruptedException {
+        for (String archive : List.of("classes.jsa", "classes.aot")) {
+            assertEquals(ClassArchive.flags(archive), words("flags=() archive=" + archive + "; archive_flags", "flags"));
+        }
+    }
+
     private static List<String> words(String command, String array) throws IOException, InterruptedException {
         String script = ". ../bin/lib/launch.sh; " + command + "; printf '%s\\n' \"${" + array + "[@]}\"";
         Process bash = new ProcessBuilder("bash", "-c", script)
