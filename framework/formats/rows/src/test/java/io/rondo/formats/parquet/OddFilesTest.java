@@ -3,11 +3,15 @@ package io.rondo.formats.parquet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.formats.MemoryFile;
+import io.rondo.formats.Parquet;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.StoredValues;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.List;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
@@ -28,6 +32,18 @@ class OddFilesTest {
         var page = new DataPageV1(
                 BytesInput.from(levelOne), 1, levelOne.length, null, Encoding.RLE, Encoding.RLE, Encoding.PLAIN);
         assertThrows(BadValue.class, () -> ChunkPages.requireStartOfRow(page, TIMES));
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theOldestLevelsHaveTheirHighestBitFirst() throws IOException {
+        record Only(Integer x) {}
+        byte[] page = {(byte) 0b1010_0000, 7, 0, 0, 0, 9, 0, 0, 0};
+        byte[] file = RandomFile.ofPage(
+                MessageTypeParser.parseMessageType("message m { optional int32 x; }"), 4, Encoding.BIT_PACKED, page);
+        assertEquals(
+                List.of(new Only(7), new Only(null), new Only(9), new Only(null)),
+                new MemoryFile("old", file).rows(Parquet.rows("in", Only.class)));
     }
 
     @Test

@@ -146,12 +146,35 @@ class RandomBatchesTest {
         for (int round = 0; round < 4; round++) {
             assertEquals(size, compareBatches(file, Where.ALL, expected, random));
         }
+        for (int field = 0; field < TYPE.fieldOf("id"); field++) {
+            compareCondition(file, field, expected, random);
+        }
         int limit = random.nextInt(99) - 49;
         assertEquals(
                 Arrays.stream(expected)
                         .filter(row -> row[1] != null && (Integer) row[1] < limit || row[5] == null)
                         .count(),
                 compareBatches(file, Where.lessThan("small", limit).or(Where.isNull("text")), expected, random));
+    }
+
+    /** Statistics of any type skip no row group with a row that meets the condition. */
+    @SuppressWarnings("unchecked")
+    private static void compareCondition(MemoryFile file, int field, Object[][] expected, Random random)
+            throws Exception {
+        var bound = (Comparable<Object>) expected[random.nextInt(expected.length)][field];
+        if (bound != null) {
+            String name = TYPE.fields().get(field).name();
+            int sign = random.nextInt(3) - 1;
+            Where condition = sign < 0
+                    ? Where.greaterThan(name, bound)
+                    : sign > 0 ? Where.lessThan(name, bound) : Where.equalTo(name, bound);
+            assertEquals(
+                    Arrays.stream(expected)
+                            .filter(row -> row[field] != null && Integer.signum(bound.compareTo(row[field])) == sign)
+                            .count(),
+                    compareBatches(file, condition, expected, random),
+                    condition.toString());
+        }
     }
 
     /** Asks for random rows of random columns, and returns the number of all rows. */

@@ -14,8 +14,10 @@ import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnWriteStore;
 import org.apache.parquet.column.ColumnWriter;
+import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.column.ParquetProperties.WriterVersion;
+import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.column.values.ValuesWriter;
 import org.apache.parquet.column.values.bytestreamsplit.ByteStreamSplitValuesWriter;
 import org.apache.parquet.column.values.delta.DeltaBinaryPackingValuesWriterForInteger;
@@ -89,6 +91,36 @@ final class RandomFile {
             pages.flushToFileWriter(file);
             file.endBlock();
         }
+        file.end(Map.of());
+        return target.bytes.toByteArray();
+    }
+
+    /** A file of one column with one page of version 1, whose values are plain. */
+    static byte[] ofPage(MessageType schema, int rows, Encoding levels, byte[] page) throws IOException {
+        Target target = new Target();
+        ColumnDescriptor column = schema.getColumns().get(0);
+        var file = new ParquetFileWriter(
+                target,
+                schema,
+                ParquetFileWriter.Mode.CREATE,
+                1,
+                0,
+                null,
+                ParquetProperties.builder().build());
+        file.start();
+        file.startBlock(rows);
+        file.startColumn(column, rows, CompressionCodecName.UNCOMPRESSED);
+        file.writeDataPage(
+                rows,
+                page.length,
+                BytesInput.from(page),
+                Statistics.createStats(column.getPrimitiveType()),
+                rows,
+                levels,
+                levels,
+                Encoding.PLAIN);
+        file.endColumn();
+        file.endBlock();
         file.end(Map.of());
         return target.bytes.toByteArray();
     }
