@@ -33,7 +33,10 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-    public void progress() {
+    public void failed() { attempt.position().keepCursor(); }
+
+@Override
+public void progress() {
         attempt.checkCancelled();
     }
 

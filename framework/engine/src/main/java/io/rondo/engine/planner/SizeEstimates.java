@@ -3,6 +3,7 @@ package io.rondo.engine.planner;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.stage.JobSizes;
 import java.util.ArrayList;
@@ -25,9 +26,8 @@ public final class SizeEstimates {
     /** So many open segments take 16 MiB, which small workers have too. */
     private static final int MERGE_WIDTH = 64;
 
-    // A filter is assumed to leave half of its input, and a fold a tenth.
-    private static final int FILTER_DIVISOR = 2;
-    private static final int FOLD_DIVISOR = 10;
+    private static final double LEFT_BY_FILTER = 0.2;
+private static final double LEFT_BY_FOLD = 0.1;
 
     private SizeEstimates() {}
 
@@ -46,22 +46,22 @@ public final class SizeEstimates {
             long batchThreshold) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
+List<Estimate> estimates = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
         for (Step step : plan.steps()) {
             BitSet above = new BitSet();
-            double bytes = 0;
+            
             if (step.action() instanceof Action.Read read) {
                 above.set(read.input());
-                bytes = (double) inputBytes[read.input()];
-            }
+                estimates.add(new Estimate((double) inputBytes[read.input()], 1)); } else { estimates.add(estimate(step, estimates)); }
             for (int input : step.inputs()) {
                 above.or(inputs.get(input));
-                bytes += (double) steps.get(input).bytes();
+                
             }
             inputs.add(above);
             int partitions = reducers.orFor(
                     above.stream().mapToLong(input -> inputBytes[input]).sum());
-            steps.add(new JobSizes.StepSize((long) (bytes / divisor(step)), partitions, List.of()));
+            steps.add(new JobSizes.StepSize((long) estimates.get(step.id()).bytes, partitions, List.of()));
         }
         return new JobSizes(
                 splits.stream().map(List::size).toList(),
@@ -77,11 +77,32 @@ public final class SizeEstimates {
         return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR;
     }
 
-    private static int divisor(Step step) {
-        if (step.action() instanceof Action.Gather gather
-                && gather.format().fold().isPresent()) {
-            return FOLD_DIVISOR;
+    /**
+     * What a step is assumed to leave.
+     *
+     * @param share of the keys that its largest input has
+     */
+    private record Estimate(double bytes, double share) {
+        Estimate times(double factor) {
+            return new Estimate(bytes * factor, share * factor);
         }
-        return step.verb().equals("filter") ? FILTER_DIVISOR : 1;
+    }
+
+    /** The smaller side of a join is taken for a table of the larger one's keys, which filters it as it was filtered. */
+    private static Estimate estimate(Step step, List<Estimate> earlier) {
+        List<Estimate> inputs = step.inputs().stream().map(earlier::get).toList();
+        Estimate first = inputs.get(0);
+        if (step.action() instanceof Action.Join join && join.type() == JoinType.SEMI) {
+            return first.times(inputs.get(1).share);
+        } else if (step.action() instanceof Action.Join join && join.type() == JoinType.ANTI) {
+            return first;
+        } else if (step.action() instanceof Action.Join join && join.type() == JoinType.INNER) {
+            Estimate second = inputs.get(1);
+            return new Estimate(first.bytes * second.share + second.bytes * first.share, first.share * second.share);
+        } else if (step.action() instanceof Action.Gather gather && gather.format().fold().isPresent()) {
+            return new Estimate(first.bytes * LEFT_BY_FOLD, first.share);
+        }
+        Estimate all = new Estimate(inputs.stream().mapToDouble(Estimate::bytes).sum(), first.share);
+        return step.verb().equals("filter") ? all.times(LEFT_BY_FILTER) : all;
     }
 }

@@ -17,7 +17,10 @@ public interface BatchHost {
     /** The attempt's one cursor. */
     Cursor cursor();
 
-    /** Throws if the attempt was cancelled. */
+    /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
+void failed();
+
+/** Throws if the attempt was cancelled. */
     void progress();
 
     /** An existing directory for temporary files. */

@@ -26,7 +26,9 @@ final class ChunkEmitter {
         });
     }
 
-    long chunks() {
+    long tableBytes() { return scatter.tableBytes(); }
+
+long chunks() {
         return chunks;
     }
 }

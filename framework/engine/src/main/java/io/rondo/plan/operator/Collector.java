@@ -59,7 +59,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         }
     }
 
-    /** Passes on the records that wait. After a failure the cursor stays at the record that has caused it. */
+    /** Passes on the records that wait.  */
     void flush() {
         check();
         Cursor.Origins origins = cursor.origins;
@@ -76,7 +76,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
                         this));
             }
         } catch (Throwable e) {
-            failure = e;
+            failure = e; host.failed();
             check();
         }
         count = 0;

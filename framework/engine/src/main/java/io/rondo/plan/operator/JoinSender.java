@@ -29,7 +29,7 @@ final class JoinSender implements BatchSink {
     private long offered;
     private long sent;
     private long waiting;
-    private long bytes;
+    
 
     /** @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind */
     JoinSender(Layout layout, boolean onlyKeys, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
@@ -77,7 +77,7 @@ final class JoinSender implements BatchSink {
     private void flush() throws IOException {
         out.emit(buffer.columns(), buffer.size());
         sent += buffer.size();
-        bytes += waiting;
+        
         waiting = 0;
         buffer.clear();
     }
@@ -89,6 +89,6 @@ final class JoinSender implements BatchSink {
 
     /** What the rows would take in a {@link JoinTable}, after {@link #finish}. */
     long tableBytes() {
-        return bytes + JoinTable.ROW_OVERHEAD * sent;
+        return out.tableBytes();
     }
 }

@@ -51,6 +51,7 @@ public final class Chunks {
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final String[] strings = new String[SLOTS];
     private LocalDate[] dates;
+private long objectBytes;
 
     public Chunks(Schema schema) {
         this.schema = schema;
@@ -124,10 +125,8 @@ public final class Chunks {
             for (int i = 0; i < count; i++) {
                 writeString((String) objects[rows[from + i]], schema.codec(column));
             }
-        } else {
-            for (int i = 0; i < count; i++) {
-                schema.codec(column).write(objects[rows[from + i]], out);
-            }
+        } else { int before = out.position; for (int i = 0; i < count; i++) { schema.codec(column).write(objects[rows[from + i]], out); }
+objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
     }
 
@@ -143,8 +142,7 @@ public final class Chunks {
             out.writeByte(slot);
             return;
         }
-        out.writeByte(NEW);
-        codec.write(text, out);
+        out.writeByte(NEW); codec.write(text, out); objectBytes += Schema.weigh(text);
         if (slot != NEW) {
             strings[slot] = text;
         }
@@ -154,7 +152,10 @@ public final class Chunks {
         return text == null || text.length() > SHORT_STRING ? NEW : (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1);
     }
 
-    /** The number of a chunk's rows. */
+    /** Estimates the memory of the objects that all chunks so far will be decoded into. */
+long objectBytes() { return objectBytes; }
+
+/** The number of a chunk's rows. */
     public static int rowsOf(ByteView chunk) {
         return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
     }

@@ -19,7 +19,9 @@ public final class Scatter {
     private final int level;
     private final int[] batch = new int[Column.BATCH_ROWS];
     private final long[] hashes = new long[Column.BATCH_ROWS];
-    private int[] bucketOf = {};
+    private final int arrayBytes;
+private long rows;
+private int[] bucketOf = {};
     private int[] sorted = {};
 
     /**
@@ -31,6 +33,7 @@ public final class Scatter {
         this.chunks = new Chunks(schema);
         this.buckets = buckets;
         this.level = level;
+this.arrayBytes = schema.arrayBytes();
     }
 
     /** Writes the first {@code size} rows, by a counting sort, which keeps their order within a bucket. */
@@ -39,7 +42,8 @@ public final class Scatter {
             bucketOf = new int[size + size / 8];
             sorted = new int[bucketOf.length];
         }
-        int[] starts = new int[buckets + 1];
+        rows += size;
+int[] starts = new int[buckets + 1];
         for (int from = 0; from < size; from += batch.length) {
             choose(columns, from, Math.min(batch.length, size - from), starts);
         }
@@ -58,7 +62,10 @@ public final class Scatter {
         }
     }
 
-    /** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
+    /** Estimates the memory of all rows so far in a {@link JoinTable}. */
+public long tableBytes() { return rows * (arrayBytes + JoinTable.ROW_OVERHEAD) + chunks.objectBytes(); }
+
+/** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
     private void choose(Column[] columns, int from, int count, int[] counts) {
         for (int i = 0; i < count; i++) {
             batch[i] = from + i;

@@ -19,7 +19,6 @@ public final class Schema {
     private final Class<?>[] types;
     private final List<Delimited<Object>> codecs = new ArrayList<>();
 
-    /** The bytes of a row in the arrays. */
     private final int arrayBytes;
 
     /** The columns whose objects count besides. Enums and dates are shared between rows. */
@@ -72,7 +71,10 @@ public final class Schema {
         return codecs.get(column);
     }
 
-    /** Whether rows may differ in size. */
+    /** The bytes of a row in the arrays. */
+int arrayBytes() { return arrayBytes; }
+
+/** Whether rows may differ in size. */
     public boolean varies() {
         return weighed.length > 0;
     }
@@ -92,13 +94,12 @@ public final class Schema {
     }
 
     private long weigh(int column, Object value) {
-        if (value == null) {
-            return 0;
-        } else if (value instanceof String text) {
-            return OBJECT + (long) text.length();
-        }
+        if (value == null || value instanceof String) { return weigh((String) value); }
         encoded.position = 0;
         codec(column).write(value, encoded);
-        return OBJECT + 2L * encoded.position;
-    }
+        return weighEncoded(1, encoded.position); }
+
+static long weigh(String text) { return text == null ? 0 : OBJECT + (long) text.length(); }
+
+static long weighEncoded(int objects, int bytes) { return (long) OBJECT * objects + 2L * bytes; }
 }

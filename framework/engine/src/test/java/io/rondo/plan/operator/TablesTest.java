@@ -238,7 +238,10 @@ class TablesTest {
         }
 
         @Override
-        public void progress() {}
+        public void failed() {}
+
+@Override
+public void progress() {}
 
         @Override
         public Path scratch() {

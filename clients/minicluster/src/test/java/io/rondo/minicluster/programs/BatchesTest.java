@@ -1,0 +1,185 @@
+package io.rondo.minicluster.programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.TaskContext;
+import io.rondo.api.Text;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.formats.Csv;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.junit.MiniClusterTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a job promises besides its records also holds when its steps work on batches. */
+@MiniClusterTest(shared = true)
+class BatchesTest {
+    private static final int ROWS = 3000;
+
+    /** The header and each row have so many bytes. */
+    private static final int LINE = 10;
+
+    @TempDir
+    Path directory;
+
+    record Sale(int id, int shop) {}
+
+    record Checked(int id, int shop) {
+        Checked {
+            if (id == 2500) {
+                throw new IllegalArgumentException("not this one");
+            }
+        }
+    }
+
+    @BeforeEach
+    void writeSales() throws IOException {
+        StringBuilder text = new StringBuilder("id,shop,x\n");
+        for (int id = 1; id <= ROWS; id++) {
+            text.append("%04d,%02d,x\n".formatted(id, id * 7 % 50));
+        }
+        Files.writeString(directory.resolve("sales.csv"), text);
+    }
+
+    private TestJob job(String kind) {
+        return TestJob.of(Sales.class, kind, directory.resolve("sales.csv"), directory.resolve("out"))
+                .setting("rondo.batch-threshold", 0)
+                .reducers(1);
+    }
+
+    private String output(String kind, MiniCluster cluster) throws Exception {
+        cluster.run(job(kind));
+        try (var files = Files.newDirectoryStream(directory.resolve("out"), "part-*")) {
+            return Files.readString(files.iterator().next());
+        }
+    }
+
+    private String failure(String kind, MiniCluster cluster) {
+        return assertThrows(Exception.class, () -> cluster.run(job(kind))).getMessage();
+    }
+
+    public static final class Offsets implements Mapper<Long, Sale, Integer, Long> {
+        private TaskContext context;
+
+        @Override
+        public void setup(TaskContext task) {
+            context = task;
+        }
+
+        @Override
+        public void map(Long key, Sale sale, Emitter<Integer, Long> out) {
+            out.emit(sale.id, context.input().endsWith("sales.csv") ? context.inputOffset() : -1);
+        }
+    }
+
+    public static final class Forgiving implements Mapper<Long, Sale, Long, Sale> {
+        @Override
+        public void map(Long key, Sale sale, Emitter<Long, Sale> out) {
+            try {
+                out.emit(key, sale);
+            } catch (RuntimeException ignored) {
+                // The job must fail all the same.
+            }
+        }
+    }
+
+    public static final class Sales implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String in = args.get(1);
+            Dataset<?, ?> result = args.get(0).equals("checked")
+                    ? plan.read(Csv.rows(in, Checked.class)).map(Checked::shop)
+                    : steps(args.get(0), plan.read(Csv.rows(in, Sale.class)));
+            result.write(Text.table(args.get(2)));
+        }
+
+        private static Dataset<?, ?> steps(String kind, Dataset<Long, Sale> sales) {
+            AtomicInteger waiting = new AtomicInteger();
+            return switch (kind) {
+                case "counts" -> sales.groupBy(Sale::shop).count();
+                case "counts of counts" -> sales.groupBy(Sale::shop).count().groupBy(count -> count).count();
+                case "offsets" -> sales.map(Forgiving.class).filter(sale -> sale.id % 1000 == 0).map(Offsets.class);
+                case "failing row" -> sales.map(Forgiving.class).map(sale -> 1 / (sale.id - 1500));
+                case "failing group" ->
+                    sales.groupBy(Sale::shop).count().mapWithKey((shop, count) -> count / (shop - 21)).distinct();
+                case "large" ->
+                    sales.filter(sale -> sale.id <= 100)
+                            .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
+                            .map(text -> waiting.getAndDecrement())
+                            .top(1, most -> most)
+                            .keyBy(most -> "most");
+                default -> throw new IllegalArgumentException(kind);
+            };
+        }
+    }
+
+    @Test
+    void aFoldThatIsWrittenIsSorted(MiniCluster cluster) throws Exception {
+        assertEquals(LocalJobRunner.run(job("counts")).text("main"), output("counts", cluster));
+    }
+
+    @Test
+    void countersCountRecordsAndNotChunks(MiniCluster cluster) throws Exception {
+        Map<String, Long> batches = cluster.run(job("counts of counts")).counters();
+        Map<String, Long> singles = cluster.run(job("counts of counts").setting("rondo.batch-threshold", "1g").overwriting()).counters();
+        assertEquals(ROWS + 50, batches.get("rondo.map-output-records"));
+        singles.forEach((name, count) -> {
+            if (name.endsWith("-records") || name.endsWith("-groups") || name.equals("rondo.map-input-bytes")) {
+                assertEquals(count, batches.get(name), name);
+            }
+        });
+    }
+
+    @Test
+    void aMapperKnowsWhereItsRecordCameFrom(MiniCluster cluster) throws Exception {
+        assertEquals("1000\t10000\n2000\t20000\n3000\t30000\n", output("offsets", cluster));
+    }
+
+    @Test
+    void aFailureNamesItsRowEvenIfAMapperCatchesIt(MiniCluster cluster) {
+        String message = failure("failing row", cluster);
+        assertTrue(message.contains("sales.csv, record at byte offset " + 1500 * LINE), message);
+        assertTrue(message.contains("/ by zero") && message.contains("BatchesTest.java"), message);
+    }
+
+    @Test
+    void aFailureAfterAFoldNamesItsKey(MiniCluster cluster) {
+        String message = failure("failing group", cluster);
+        assertTrue(message.contains("the group of key 21"), message);
+    }
+
+    @Test
+    void aConstructorThatRefusesARowNamesIt(MiniCluster cluster) {
+        String message = failure("checked", cluster);
+        assertTrue(message.contains("not this one") && message.contains("line 2501"), message);
+    }
+
+    @Test
+    void aBadValueNamesItsRowAndColumn(MiniCluster cluster) throws IOException {
+        Path file = directory.resolve("sales.csv");
+        Files.writeString(file, Files.readString(file).replace("2000,00", "2000,no"));
+        String message = failure("counts", cluster);
+        assertTrue(message.contains("sales.csv cannot be read") && message.contains("line 2001"), message);
+        assertTrue(message.contains("shop"), message);
+    }
+
+    @Test
+    void fewLargeResultsWaitForTheNextStep(MiniCluster cluster) throws Exception {
+        assertEquals("most\t3\n", output("large", cluster));
+    }
+}
