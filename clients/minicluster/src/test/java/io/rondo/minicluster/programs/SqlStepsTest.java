@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -58,23 +59,33 @@ class SqlStepsTest {
         return numbers(plan, rows.size()).map(n -> rows.get(n.intValue()));
     }
 
-    /** Runs a program with both runners, which must agree, and returns the lines of its output. */
-    private List<String> run(MiniCluster cluster, Class<? extends Program> program, String broadcastLimit)
-            throws Exception {
-        Path out = directory.resolve("out");
-        TestJob job = TestJob.of(program, out).reducers(2).setting("rondo.broadcast-limit", broadcastLimit);
+    private TestJob job(Class<? extends Program> program) {
+        return TestJob.of(program, directory.resolve("out")).reducers(2);
+    }
+
+    /** The cluster works on batches and tables, and the local runner on single records. */
+    private TestJob inBatches(Class<? extends Program> program, String broadcastLimit) {
+        return job(program).setting("rondo.batch-threshold", 0).setting("rondo.broadcast-limit", broadcastLimit);
+    }
+
+    /**
+     * Runs a job with both runners, which must agree, and returns the lines of its output.
+     *
+     * @param order gives the lines an order if the job promises none
+     */
+    private List<String> run(MiniCluster cluster, TestJob job, UnaryOperator<List<String>> order) throws Exception {
         List<String> local = LocalJobRunner.run(job).text("main").lines().toList();
         cluster.run(job);
         List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.list(out)) {
+        try (Stream<Path> files = Files.list(directory.resolve("out"))) {
             for (Path file : files.sorted().toList()) {
                 if (file.getFileName().toString().startsWith("part-")) {
                     lines.addAll(Files.readAllLines(file));
                 }
             }
         }
-        assertEquals(local, lines);
-        return lines;
+        assertEquals(order.apply(local), order.apply(lines));
+        return order.apply(lines);
     }
 
     private static List<String> sorted(List<String> lines) {
@@ -107,7 +118,7 @@ class SqlStepsTest {
             expected.addAll(b == null ? List.of("anti " + a) : List.of("inner " + a + b, "semi " + a));
         }
         RIGHT.stream().filter(b -> partner(b, LEFT) == null).forEach(b -> expected.add("full null" + b));
-        assertEquals(sorted(expected), sorted(run(cluster, NullJoins.class, broadcastLimit)));
+        assertEquals(sorted(expected), run(cluster, inBatches(NullJoins.class, broadcastLimit), SqlStepsTest::sorted));
     }
 
     private static Row partner(Row row, List<Row> others) {
@@ -148,7 +159,10 @@ class SqlStepsTest {
             throws Exception {
         String expected = "count 10.5 2;count 100 1;count 7 1;distinct 10.50;distinct 100.0;distinct 7;"
                 + "join 10.5 10.50;join 10.5 10.500;join 100 100.0;pair;pair;pair;pair;unknown 7";
-        assertEquals(expected, String.join(";", sorted(run(cluster, RecordsAndDecimals.class, broadcastLimit))));
+        assertEquals(
+                expected,
+                String.join(
+                        ";", run(cluster, inBatches(RecordsAndDecimals.class, broadcastLimit), SqlStepsTest::sorted)));
     }
 
     /** Nothing stands between the shuffle and the output, so a cluster passes the keys as views. */
@@ -168,7 +182,8 @@ class SqlStepsTest {
 
     @Test
     void nullKeysAreOneGroupAndComeFirst(MiniCluster cluster) throws Exception {
-        assertEquals(List.of("2", "\t1", "\0\t1", "a\t2", "b\t1"), run(cluster, SortedNulls.class, "0"));
+        assertEquals(
+                List.of("2", "\t1", "\0\t1", "a\t2", "b\t1"), run(cluster, job(SortedNulls.class), lines -> lines));
     }
 
     static final class NullGroups implements Program {
@@ -197,7 +212,7 @@ class SqlStepsTest {
     void eachKindOfGroupTakesNullKeysTogether(MiniCluster cluster) throws Exception {
         assertEquals(
                 List.of("cogroup [0, 3][1, 4]", "count 2", "group [0, 3]", "sorted [0, 3]"),
-                sorted(run(cluster, NullGroups.class, "0")));
+                run(cluster, inBatches(NullGroups.class, "0"), SqlStepsTest::sorted));
     }
 
     /** Its functions spoil the arrays that they are given. */
@@ -224,7 +239,7 @@ class SqlStepsTest {
     void windowsKeepCopiesAndStartAfreshWhereAGroupIsCut(MiniCluster cluster) throws Exception {
         assertEquals(
                 "lag 0 null;lag 1 0;lag 2 1;lag 11 null;lag 21 11;sum 0 0;sum 1 1;sum 2 3;sum 11 11;sum 21 32",
-                String.join(";", run(cluster, Windows.class, "0")));
+                String.join(";", run(cluster, job(Windows.class), lines -> lines)));
     }
 
     static final class Limits implements Program {
@@ -247,6 +262,6 @@ class SqlStepsTest {
                 LongStream.concat(descending, LongStream.range(0, 3))
                         .mapToObj(String::valueOf)
                         .toList(),
-                run(cluster, Limits.class, "0"));
+                run(cluster, job(Limits.class), lines -> lines));
     }
 }

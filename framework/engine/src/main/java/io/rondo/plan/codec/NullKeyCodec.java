@@ -39,13 +39,16 @@ record NullKeyCodec<T>(Codec<T> codec, boolean shifts) implements Codec<T> {
         return codec.read(in);
     }
 
+    /** The first byte nearly always decides, and spares the hot path the start of a loop. */
     private static boolean onlyZeros(byte[] bytes, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (bytes[at] != 0) {
-                return false;
-            }
+        if (from < to && bytes[from] != 0) {
+            return false;
         }
-        return true;
+        int at = from;
+        while (at < to && bytes[at] == 0) {
+            at++;
+        }
+        return at == to;
     }
 
     @Override
