@@ -19,6 +19,14 @@ final class PlainTimes {
     /** Stands for characters that are no number. It is too large for each part of a time. */
     private static final int INVALID = 1 << 16;
 
+    private static final int FIRST_KEPT_YEAR = 1920;
+    private static final int KEPT_YEARS = 160;
+    private static final int MONTH_SLOTS = 13;
+    private static final int DAY_SLOTS = 32;
+
+    /** All columns share these, which keeps them in the processor's cache. Threads may race: a date is immutable. */
+    private static final LocalDate[] KEPT_DATES = new LocalDate[KEPT_YEARS * MONTH_SLOTS * DAY_SLOTS];
+
     private PlainTimes() {}
 
     /** Reads 2024-01-31. */
@@ -29,6 +37,19 @@ final class PlainTimes {
         int year = twoDigits(bytes, start) * 100 + twoDigits(bytes, start + 2);
         int month = twoDigits(bytes, start + 5);
         int day = twoDigits(bytes, start + 8);
+        if (year < FIRST_KEPT_YEAR || year >= FIRST_KEPT_YEAR + KEPT_YEARS || month > 12 || day > 31) {
+            return date(year, month, day);
+        }
+        int slot = ((year - FIRST_KEPT_YEAR) * MONTH_SLOTS + month) * DAY_SLOTS + day;
+        LocalDate kept = KEPT_DATES[slot];
+        if (kept == null) {
+            kept = date(year, month, day);
+            KEPT_DATES[slot] = kept;
+        }
+        return kept;
+    }
+
+    private static LocalDate date(int year, int month, int day) {
         boolean exists = year < INVALID
                 && month >= 1
                 && month <= 12

@@ -5,6 +5,7 @@ import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
@@ -22,6 +23,7 @@ public final class TextColumn {
         DOUBLE,
         FLOAT,
         DECIMAL,
+        DATE,
         CACHED,
         NONE
     }
@@ -42,6 +44,7 @@ public final class TextColumn {
             case DOUBLE -> Route.DOUBLE;
             case FLOAT -> Route.FLOAT;
             case DECIMAL -> type.javaClass() == BigDecimal.class ? Route.DECIMAL : Route.CACHED;
+            case DATE -> Route.DATE;
             case BYTES -> Route.NONE; // rows must not share an array
             default -> Route.CACHED;
         };
@@ -51,7 +54,7 @@ public final class TextColumn {
             case INT -> Integer.MAX_VALUE;
             default -> Long.MAX_VALUE;
         };
-        cache = route == Route.CACHED ? new ValueCache(this::parse, columns) : null;
+        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::parse, columns) : null;
     }
 
     public boolean holdsBytes() {
@@ -62,6 +65,9 @@ public final class TextColumn {
     public void set(int row, byte[] bytes, int start, int end) {
         if (route == Route.CACHED) {
             column.set(row, cache.get(bytes, start, end));
+        } else if (route == Route.DATE) {
+            LocalDate date = PlainTimes.date(bytes, start, end);
+            column.objects[row] = date != null ? date : cache.get(bytes, start, end);
         } else if (!number.read(bytes, start, end) || !setNumber(row)) {
             column.set(row, parse(bytes, start, end));
         }
@@ -88,7 +94,6 @@ public final class TextColumn {
         Object value =
                 switch (type.kind()) {
                     case STRING -> Utf8.decode(bytes, start, end - start);
-                    case DATE -> PlainTimes.date(bytes, start, end);
                     case TIME -> PlainTimes.time(bytes, start, end);
                     case INSTANT -> PlainTimes.instant(bytes, start, end);
                     case LOCAL_DATE_TIME -> inUtc(PlainTimes.instant(bytes, start, end));
