@@ -23,11 +23,24 @@ public final class StoredValues {
     public static final long MICROS_PER_SECOND = 1_000_000;
     public static final long NANOS_PER_SECOND = 1_000_000_000;
 
+    /** Whole cycles of 400 years, which make all years positive. */
+    private static final long YEARS_BEFORE_0 = 1_000_000_000;
+    /** The number of 1970-01-01, if 1 March of the first of those years is day 1. */
+    private static final long DAY_OF_EPOCH = YEARS_BEFORE_0 / 400 * 146_097 + 719_469;
+
     private StoredValues() {}
 
-    /** The days since 1970. */
+    /**
+     * The days since 1970. Unlike {@link LocalDate#toEpochDay}, it has no branch that depends on the date: its years
+     * begin in March, so that a leap day is the last, and each five months from there have 153 days.
+     */
     public static int days(LocalDate date) {
-        long days = date.toEpochDay();
+        int beforeMarch = (date.getMonthValue() - 3) >>> (Integer.SIZE - 1);
+        int months = date.getMonthValue() - 3 + 12 * beforeMarch;
+        long years = date.getYear() - beforeMarch + YEARS_BEFORE_0;
+        long centuries = years / 100;
+        long leapDays = (years >> 2) - centuries + (centuries >> 2);
+        long days = 365 * years + leapDays + (153 * months + 2) / 5 + date.getDayOfMonth() - DAY_OF_EPOCH;
         if (days != (int) days) {
             throw outOfRange(date);
         }

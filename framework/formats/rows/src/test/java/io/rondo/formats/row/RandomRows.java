@@ -169,7 +169,7 @@ public final class RandomRows {
             case LONG -> Long.valueOf(n);
             case FLOAT -> Float.valueOf(real.apply(n).floatValue());
             case DOUBLE -> real.apply(n);
-            case STRING -> prefix + text(n);
+            case STRING -> n % 7 == 0 ? prefix + text(n) : (prefix + text(n)).intern();
             case BYTES -> BigInteger.valueOf(n).shiftLeft(odd ? 600 : 0).not().toByteArray();
             case DECIMAL ->
                 scalar.javaClass() == BigInteger.class

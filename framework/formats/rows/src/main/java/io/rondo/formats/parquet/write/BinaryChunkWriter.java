@@ -22,6 +22,9 @@ final class BinaryChunkWriter extends ChunkWriter {
     /** The objects of an entry of {@link #idsByKey}, without the characters. */
     private static final int ENTRY_MEMORY = 100;
 
+    private static final int RECENT_BITS = 8;
+    private static final int GOLDEN_RATIO = 0x9E3779B9;
+
     private final ScalarType type;
     private final boolean text;
     /** The open page's values, unless it has their ids. */
@@ -34,6 +37,11 @@ final class BinaryChunkWriter extends ChunkWriter {
     /** Where each entry begins. */
     private int[] starts = new int[16];
 
+    /** A cache in front of the map, since readers give a repeated text as one object. */
+    private final Object[] recentKeys = new Object[1 << RECENT_BITS];
+
+    private final int[] recentIds = new int[1 << RECENT_BITS];
+
     BinaryChunkWriter(Leaf leaf, PageCompressor compressor) {
         super(leaf, compressor);
         type = leaf.type();
@@ -42,7 +50,14 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     @Override
     void add(Column column, int[] rows, int from, int to) {
+        boolean mayBeRecent = usesDictionary() && type.kind() == ScalarType.Kind.STRING;
         for (int i = from; i < to; i++) {
+            if (mayBeRecent) {
+                i = addRecent(column.objects, rows, i, to);
+                if (i == to) {
+                    return;
+                }
+            }
             Object value = column.get(rows[i], Character.class);
             if (value == null) {
                 addNull(0, 0);
@@ -56,6 +71,26 @@ final class BinaryChunkWriter extends ChunkWriter {
         }
     }
 
+    /** Adds texts while they are the very objects that came a short while ago. Returns where it stopped. */
+    private int addRecent(Object[] objects, int[] rows, int from, int to) {
+        int end = Math.min(to, from + ids.length - values);
+        int i = from;
+        while (i < end && objects[rows[i]] instanceof String key) {
+            int slot = recentSlot(key);
+            if (recentKeys[slot] != key) {
+                break;
+            }
+            ids[values + i - from] = recentIds[slot];
+            i++;
+        }
+        values += i - from;
+        return i;
+    }
+
+    private static int recentSlot(String key) {
+        return key.hashCode() * GOLDEN_RATIO >>> (Integer.SIZE - RECENT_BITS);
+    }
+
     @Override
     void addValue(Object value) {
         if (!usesDictionary()) {
@@ -67,6 +102,8 @@ final class BinaryChunkWriter extends ChunkWriter {
                 ids = Arrays.copyOf(ids, 2 * values + 16);
             }
             ids[values] = id != null ? id : addEntry(key, value);
+            recentKeys[recentSlot(key)] = key;
+            recentIds[recentSlot(key)] = ids[values];
         }
         values++;
     }
@@ -250,6 +287,7 @@ final class BinaryChunkWriter extends ChunkWriter {
             int start = starts[ids[i]];
             plain.write(entries.bytes, start, Integer.BYTES + length(entries.bytes, start));
         }
+        Arrays.fill(recentKeys, null);
         idsByKey = new HashMap<>();
         entries = new ByteOutput(64);
         starts = new int[16];
