@@ -113,8 +113,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     /**
      * A result for each pair of values with equal keys, in no particular order. If one side turns out smaller than
-     * {@code rondo.broadcast-limit}, the engine may send it to every task of the other; otherwise both are sorted and
-     * merged.
+     * {@code rondo.broadcast-limit}, the engine may send it to every task of the other; otherwise both are
+     * shuffled.
      */
     <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
