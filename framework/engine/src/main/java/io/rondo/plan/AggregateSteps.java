@@ -10,11 +10,15 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
 import io.rondo.plan.aggregate.NamedResults;
 import io.rondo.plan.aggregate.Statistics;
+import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.NullFirstCodec;
+import io.rondo.plan.codec.Pair;
 import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
 import io.rondo.plan.graph.Form;
+import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
 import java.io.Serializable;
 import java.util.Collections;
@@ -34,11 +38,7 @@ record AggregateSteps(
         Optional<Function2<Object, Object[], Object>> result,
         Supplier<DataType> type) {
     private static final String VERB = "aggregate";
-    private static final DataType INTEGER = DataType.of(Integer.class);
     private static final DataType VOID = DataType.of(Void.class);
-
-    /** A value of a group. */
-    record Member<K, V>(K key, V value) {}
 
     static AggregateSteps of(Aggregate<?, ?> aggregate) {
         return new AggregateSteps(
@@ -81,8 +81,8 @@ record AggregateSteps(
 
     Flow ofEach(GroupSteps groups) {
         if (onlyCountsDistinct() && groups.needsOwnShuffle()) {
-            return counting(member -> ((Member<?, ?>) member).value())
-                    .ofEach(new GroupSteps(distinctMembers(groups.input()), null, groups.grouping()));
+            Flow distinct = distinctPairs(extracted(groups.input()));
+            return counting().ofEach(new GroupSteps(distinct, null, groups.grouping()));
         }
         StepTypes types = groups.input().types().withValues(type);
         return groups.aggregate(VERB, new Statistics(aggregates, result).aggregation(), types, functions());
@@ -90,12 +90,14 @@ record AggregateSteps(
 
     /** All records are one group of the only reducer, which thus knows if there were none. */
     Flow ofAll(Flow input) {
-        if (onlyCountsDistinct()) {
-            return counting(value -> value).ofAll(WholeDatasetSteps.distinct(extracted(input), 0));
-        }
-        Flow keyed = keyed(input, INTEGER, value -> 0);
+        Flow keyless = input.mapKeys(
+                VERB,
+                new StepTypes(() -> VOID, input.types().values(), false),
+                null,
+                new Form.KeyBy(value -> null),
+                (key, value, out) -> out.emit(null, value));
         Statistics statistics = new Statistics(aggregates, result);
-        return ofEach(new GroupSteps(keyed, null, Grouping.NONE.reducers(1)))
+        return ofEach(new GroupSteps(keyless, null, Grouping.NONE.reducers(1)))
                 .then(
                         VERB,
                         new Action.Each(() -> new OnlyResult(statistics), Code.CHANGES_KEYS),
@@ -111,9 +113,9 @@ record AggregateSteps(
         return aggregates.size() == 1 && aggregates.get(0).kind() == Aggregate.Kind.COUNT_DISTINCT;
     }
 
-    /** These steps with a plain count in place of the only aggregate. */
-    private AggregateSteps counting(Function1<Object, Object> of) {
-        return new AggregateSteps(List.of(Aggregates.count(of)), result, type);
+    /** These steps with a count of the values that are not null in place of the only aggregate. */
+    private AggregateSteps counting() {
+        return new AggregateSteps(List.of(Aggregates.count(value -> value)), result, type);
     }
 
     /** Replaces each value by what the only aggregate extracts from it. */
@@ -130,30 +132,32 @@ record AggregateSteps(
                 (key, value, out) -> out.emit(key, of.apply(value)));
     }
 
-    /** Each pair of a key and an extracted value once, under that key. Nulls stay, so that no group is lost. */
-    private Flow distinctMembers(Flow input) {
-        input.refusePositions(VERB);
-        Flow values = extracted(input);
-        DataType member = new DataType(Member.class, List.of(values.keyType(), values.valueType()));
-        Flow members = values.mapValues(
-                VERB,
-                values.types().withValues(() -> member),
-                null,
-                new Form.MapWithKey(Member::new),
-                (key, value, out) -> out.emit(key, new Member<>(key, value)));
-        return keyed(WholeDatasetSteps.distinct(members, 0), input.keyType(), one -> ((Member<?, ?>) one).key());
+    /** Each pair of a key and a value once. Nulls stay, so that no group is lost. */
+    private static Flow distinctPairs(Flow flow) {
+        flow.refusePositions(VERB);
+        ShuffleFormat format = new ShuffleFormat(
+                Pair.codec(Codecs.key(flow.keyType()), new NullFirstCodec<>(Codecs.key(flow.valueType()))),
+                Codecs.value(DataType.of(Long.class)),
+                Optional.of((left, right) -> left),
+                Optional.empty(),
+                false,
+                0);
+        return flow.mapKeys(
+                        VERB,
+                        Flow.INTERNAL,
+                        null,
+                        new Form.PairAsKey(),
+                        (key, value, out) -> out.emit(new Pair(key, value), 0L))
+                .gather(VERB, format, Flow.INTERNAL)
+                .mapKeys(
+                        VERB,
+                        flow.types(),
+                        null,
+                        new Form.KeyAsPair(),
+                        (pair, zero, out) -> Pair.unpack(null, pair, out));
     }
 
-    private static Flow keyed(Flow input, DataType keys, Function1<Object, Object> key) {
-        return input.mapKeys(
-                VERB,
-                new StepTypes(() -> keys, input.types().values(), false),
-                null,
-                new Form.KeyBy(key),
-                (before, value, out) -> out.emit(key.apply(value), value));
-    }
-
-    /** Passes on the result of the only group without its key, or else gives the result of no values. */
+    /** Passes on the result of the only group, or else gives the result of no values. */
     private static final class OnlyResult implements Mapper<Object, Object, Object, Object> {
         private final Statistics statistics;
         private boolean found;

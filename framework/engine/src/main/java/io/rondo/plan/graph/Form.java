@@ -40,6 +40,12 @@ public sealed interface Form {
     /** Makes the key the value, without a key. */
     record KeyAsValue() implements Form {}
 
+    /** As {@link ValueAsKey}, with the pair of key and value as the key. */
+    record PairAsKey() implements Form {}
+
+    /** Takes such a key apart into key and value. */
+    record KeyAsPair() implements Form {}
+
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}
 

@@ -3,6 +3,7 @@ package io.rondo.plan.loop;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.codec.Pair;
 import io.rondo.plan.usage.PlainRecords;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Optional;
  *       column is 1 where the record itself is null; it is null as long as there is no such row.
  *   <li>{@code Void} has no column.
  *   <li>Any other type has one.
+ *   <li>A {@linkplain #ofPair pair} has the columns of two shapes side by side, all of which are always there.
  * </ul>
  */
 public final class Shape {
@@ -37,7 +39,15 @@ public final class Shape {
     private final List<Class<?>> columns;
     private final BitSet needed;
 
+    /** Those of a pair's key and value; otherwise empty. */
+    private final List<Shape> sides;
+
     private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed) {
+        this(type, record, columns, needed, List.of());
+    }
+
+    private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed, List<Shape> sides) {
+        this.sides = sides;
         this.type = type;
         this.record = record;
         this.columns = columns;
@@ -63,6 +73,13 @@ public final class Shape {
         }
         columns.add(boolean.class);
         return Optional.of(new Shape(record, true, List.copyOf(columns), first(columns.size() - 1)));
+    }
+
+    /** The shape of a {@link Pair} as a key. It has no setter. */
+    public static Shape ofPair(Shape key, Shape value) {
+        List<Class<?>> columns = new ArrayList<>(key.columns);
+        columns.addAll(value.columns);
+        return new Shape(Pair.class, false, List.copyOf(columns), first(columns.size()), List.of(key, value));
     }
 
     private static BitSet first(int count) {
@@ -136,7 +153,7 @@ public final class Shape {
     }
 
     public RowGetter getter() {
-        return RowClasses.getter(this);
+        return sides.isEmpty() ? RowClasses.getter(this) : new PairGetter(sides.get(0), sides.get(1));
     }
 
     public RowSetter setter() {

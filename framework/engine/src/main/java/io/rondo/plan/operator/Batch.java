@@ -3,7 +3,9 @@ package io.rondo.plan.operator;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.loop.Shape;
+import io.rondo.plan.table.Schema;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -15,6 +17,8 @@ import java.util.stream.IntStream;
 record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins origins) {
     /** The list of a batch that has all rows from the first. */
     static final int[] ALL_ROWS = IntStream.range(0, Column.BATCH_ROWS).toArray();
+
+    private static final Column NO_NULL_RECORDS = Column.ofNumbers(Column.BATCH_ROWS);
 
     /** The columns of keys or of values, which a reader may decode only now. */
     interface Columns {
@@ -65,6 +69,18 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
 
     Batch withKeysAsValues() {
         return new Batch(rows, count, Columns.of(new Column[0]), this.keys, origins);
+    }
+
+    /** Its keys get the shape of {@link Shape#ofPair}. */
+    Batch withPairsAsKeys(Shape key, Shape value) throws IOException {
+        Column[] both = Schema.concat(keys(key), values(value));
+        Arrays.setAll(both, i -> both[i] == null ? NO_NULL_RECORDS : both[i]);
+        return withKeys(both);
+    }
+
+    /** The reverse, for keys whose first so many columns stay keys. */
+    Batch withKeysAsPairs(int keyWidth) {
+        return new Batch(rows, count, keys, (index, some, n) -> keys.get(keyWidth + index, some, n), origins);
     }
 
     /** Points the cursor at this batch, for a loop over its rows. */

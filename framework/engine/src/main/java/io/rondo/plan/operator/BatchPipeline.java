@@ -130,6 +130,10 @@ public final class BatchPipeline implements Closeable {
         } else if (form instanceof Form.KeyAsValue) {
             BatchSink values = output(next);
             return batch -> values.accept(batch.withKeysAsValues());
+        } else if (form instanceof Form.KeyAsPair) {
+            int keyWidth = layouts.after(next.step()).orElseThrow().keys().width();
+            BatchSink pairs = output(next);
+            return batch -> pairs.accept(batch.withKeysAsPairs(keyWidth));
         }
         return output(receive);
     }
@@ -256,13 +260,16 @@ public final class BatchPipeline implements Closeable {
     private BatchSink each(Operator operator, Form form) throws Exception {
         Layout in = layouts.before(operator.step(), 0).orElse(null);
         Layout out = layouts.after(operator.step()).orElse(null);
-        if (form instanceof Form.Start || form instanceof Form.ValueAsKey) {
+        if (Layouts.isStart(operator.step())) {
             Layouts.Fold fold = layouts.fold(operator.step()).orElse(null);
             if (fold == null) {
                 return null;
             }
             Shuffle shuffle = shuffleAfter(operator).orElse(null);
             BatchSink table = folding(operator, fold, shuffle, singles.output(operator));
+            if (form instanceof Form.PairAsKey) {
+                return batch -> table.accept(batch.withPairsAsKeys(in.keys(), in.values()));
+            }
             return form instanceof Form.Start ? table : narrow.keyBy(value -> value, in.values(), fold.keys(), table);
         } else if (in == null || out == null) {
             return null;

@@ -107,10 +107,15 @@ public final class Layouts {
         } else if (formOf(action) instanceof Form.Start start) {
             return start.aggregation().columnar().map(columnar -> new Fold(in.keys, in.values, columnar));
         } else if (formOf(action) instanceof Form.ValueAsKey) {
-            return Optional.of(
-                    new Fold(in.values, Shape.NOTHING, new Columnar(List.of(), none -> 0L, Optional.empty())));
+            return Optional.of(distinct(in.values));
+        } else if (formOf(action) instanceof Form.PairAsKey) {
+            return Optional.of(distinct(Shape.ofPair(in.keys, in.values)));
         }
         return Optional.empty();
+    }
+
+    private static Fold distinct(Shape keys) {
+        return new Fold(keys, Shape.NOTHING, new Columnar(List.of(), none -> 0L, Optional.empty()));
     }
 
     /** The form of a step's mapper; opaque if it has none. */
@@ -123,8 +128,10 @@ public final class Layouts {
         return isStart(input(gather, 0)) ? fold(input(gather, 0)) : fold(gather);
     }
 
-    private static boolean isStart(Step step) {
-        return formOf(step.action()) instanceof Form.Start || formOf(step.action()) instanceof Form.ValueAsKey;
+    /** Whether a step prepares records for the fold of the shuffle after it. */
+    public static boolean isStart(Step step) {
+        Form form = formOf(step.action());
+        return form instanceof Form.Start || form instanceof Form.ValueAsKey || form instanceof Form.PairAsKey;
     }
 
     /** Whether a shuffle only brings equal keys together to fold them, and no step sees their order. */

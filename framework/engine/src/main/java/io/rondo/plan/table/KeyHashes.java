@@ -135,7 +135,7 @@ public final class KeyHashes {
         if (shape.width() == 0) {
             return true;
         }
-        boolean single = !shape.isRecord() || (shape.width() == 2 && keys[1] == null);
+        boolean single = shape.isRecord() ? shape.width() == 2 && keys[1] == null : shape.width() == 1;
         return single && keys[0].numbers != null && keys[0].nulls == null;
     }
 }
