@@ -21,9 +21,7 @@ import java.util.function.Function;
  * Comments are cut from a text of 300 MiB, which a process makes once and keeps in its heap.
  */
 record Generator(Plan plan, double scale, String directory, boolean decimals) {
-    /** Below this scale dbgen gives a part the same supplier twice. */
-    static final double SMALLEST_SCALE = 0.01;
-
+    static final double SMALLEST_SCALE = 0.001;
     static final int LARGEST_SCALE = 100_000;
     private static final int ROWS_PER_TASK = 2_000_000;
 

@@ -33,7 +33,7 @@ final class Query21 {
                 .filter(order -> order.status().equals("F"))
                 .semiJoin(lateItems, Order::key, LineItem::order);
 
-        // Some suppliers are one and the same if the smallest of their keys is also the largest.
+        // There is a single supplier if the smallest key is also the largest, which is cheaper than a distinct count.
         var first = min(LineItem::supplier);
         var last = max(LineItem::supplier);
         var firstLate = min(Query21::supplierIfLate);

@@ -24,7 +24,8 @@ import java.util.List;
  */
 public final class Tpch implements Program {
     private static final String USAGE =
-            " Say tpch generate SCALE DIR [--decimals], tpch 1..22 DIR OUTPUT [--format csv] [--decimals], or tpch convert DIR OUTPUT.";
+            " Say tpch generate SCALE DIR [--decimals], tpch 1..22 DIR OUTPUT [--format csv] [--decimals],"
+                    + " or tpch convert DIR OUTPUT.";
 
     @Override
     public void define(Plan plan, Args args) {

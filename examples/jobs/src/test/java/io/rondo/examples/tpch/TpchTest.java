@@ -133,7 +133,7 @@ class TpchTest {
         assertRefused("--scale is unknown", "11 in out --scale 1");
         assertRefused("takes parquet or csv", "1 in out --format");
         assertRefused("Only queries 1 and 6", "2 in out --decimals");
-        assertRefused("from 0.01 to 100000, not NaN", "generate NaN out");
+        assertRefused("from 0.001 to 100000, not NaN", "generate NaN out");
         assertRefused("only Parquet", "generate 1 out --format csv");
     }
 
