@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.client.Rondo;
+import io.rondo.examples.tpch.Tpch;
+import io.rondo.testing.tpch.TpchAnswers;
 import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +37,20 @@ class OnSparkTest {
             spark.ends(0);
         }
         assertEquals(List.of(), names("tmp"));
+    }
+
+    @Test
+    void allAnswersOfTpchAreRight() throws Exception {
+        try (Rondo rondo = Rondo.embedded()) { // the generator needs more heap than Spark has here
+            rondo.run(Tpch.class, "generate", TpchAnswers.SCALE, directory + "/tables", "--decimals");
+        }
+        try (SparkProcess spark =
+                new SparkProcess(Launcher.SPARK_SUBMIT, directory, "local[2]", List.of(), AllQueries.class)) {
+            spark.ends(0);
+        }
+        for (int query = 1; query <= TpchAnswers.QUERIES; query++) {
+            TpchAnswers.check(query, TpchAnswers.read(directory.resolve("q" + query)));
+        }
     }
 
     @Test
