@@ -1,0 +1,30 @@
+package io.rondo.tests.tables;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Seeded choices. */
+final class Dice {
+    private final SplittableRandom random;
+
+    Dice(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    boolean oneIn(int cases) {
+        return below(cases) == 0;
+    }
+
+    <T> T pick(List<T> choices) {
+        return choices.get(below(choices.size()));
+    }
+
+    @SafeVarargs
+    final <T> T pick(T... choices) {
+        return choices[below(choices.length)];
+    }
+}
