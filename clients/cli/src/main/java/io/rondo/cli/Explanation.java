@@ -18,24 +18,24 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
 
-/** {@code bin/submit --explain}: plans a job as for a run and prints its stages. It starts and writes nothing. */
+/** {@code bin/submit --explain}: plans a job as for a run and prints its stages and columns. It starts and writes nothing. */
 final class Explanation {
     private Explanation() {}
 
     /** A cluster that the settings name is asked for the sizes of the inputs. */
     static Printout of(JobRequest request, Settings settings) {
         if (!settings.has(SettingKey.CLUSTER)) {
-            return withoutCluster(request);
+            return withoutCluster(request, false);
         }
         try (Engine cluster = ClusterEngine.connect(settings)) {
-            return printout(new JobPlanner(cluster::storage, cluster.paths()), request);
+            return printout(new JobPlanner(cluster::storage, cluster.paths()), request, false);
         }
     }
 
     /** For a job in this process or on Spark. */
-    static Printout withoutCluster(JobRequest request) {
+    static Printout withoutCluster(JobRequest request, boolean spark) {
         Storages storages = Storages.withoutStore();
-        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request);
+        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request, spark);
     }
 
     private static Storage outsideStore(String uri, Storages storages) {
@@ -46,18 +46,23 @@ final class Explanation {
         return storages.of(uri);
     }
 
-    private static Printout printout(JobPlanner planner, JobRequest request) {
+    private static Printout printout(JobPlanner planner, JobRequest request, boolean spark) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
             StageGraph graph = planner.stages(request);
             StageReport report = new StageReport(new StageNumbers(graph).specs());
+            ColumnReport columns =
+                    graph.sizes().batches() && !spark ? ColumnReport.of(graph.plan()) : ColumnReport.EMPTY;
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "
-                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text(),
-                    new JsonObject().with("name", name).with("plan", report.json()));
+                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + columns.text(),
+                    new JsonObject()
+                            .with("name", name)
+                            .with("plan", report.json())
+                            .with("columns", columns.json()));
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -163,7 +163,8 @@ public final class SubmitCommand extends Command {
                         job,
                         settings,
                         false);
-                return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
+                return print(
+                        onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
             }
             Engine opened = engine.get();
             ReportingEngine reporting =

@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.command.ExitCode;
@@ -28,6 +29,15 @@ class ExplainTest {
                     .filter(line -> { throw new IllegalStateException("it has run"); })
                     .groupBy(String::length)
                     .count()
+                    .write(Text.table(args.get(1)));
+            }
+        }
+        class Totals implements Program {
+            record Sale(String shop, @io.rondo.formats.row.Column("net price") long price, String remark) {}
+            public void define(Plan plan, Args args) {
+                plan.read(io.rondo.formats.Csv.rows(args.get(0), Sale.class))
+                    .groupBy(Sale::shop)
+                    .aggregate(Aggregates.sum(Sale::price))
                     .write(Text.table(args.get(1)));
             }
         }
@@ -107,6 +117,22 @@ class ExplainTest {
                 document.contains("{\"step\":\"write\",\"names\":[\"out\"],\"moreNames\":0,\"note\":\"\","
                         + "\"file\":\"Count.java\",\"line\":8}"),
                 document);
+    }
+
+    @Test
+    void showsTheColumnsThatAJobInBatchesReads() throws IOException {
+        Path input = Files.writeString(data.resolve("in"), "shop,net price,remark\n");
+        String batches = "-Drondo.batch-threshold=0";
+        String text = explain(ExitCode.SUCCEEDED, "Totals", input, batches);
+        assertTrue(text.endsWith("write out\nIt reads 2 of 3 columns of in: shop, net price\n"), text);
+        String document = explain(ExitCode.SUCCEEDED, "Totals", input, batches, "--json");
+        assertTrue(
+                document.contains("\"columns\":[{\"path\":\"in\",\"read\":[\"shop\",\"net price\"],\"declared\":3}]"),
+                document);
+        assertFalse(explain(ExitCode.SUCCEEDED, "Totals", input).contains("columns"));
+        assertFalse(explain(ExitCode.SUCCEEDED, "Totals", input, batches, "--engine=spark")
+                .contains("columns"));
+        assertFalse(explain(ExitCode.SUCCEEDED, "Count", input, batches).contains("columns"));
     }
 
     @Test

@@ -1,0 +1,66 @@
+package io.rondo.cli;
+
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
+import io.rondo.formats.file.RowInput;
+import io.rondo.formats.row.RowType;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.io.Passwords;
+import io.rondo.plan.usage.NeededComponents;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The columns that a job in batches reads of each input of rows, for {@code bin/submit --explain}. */
+record ColumnReport(List<Columns> inputs) {
+    static final ColumnReport EMPTY = new ColumnReport(List.of());
+
+    /** @param declared the number of the record's components */
+    record Columns(String path, List<String> read, int declared) {}
+
+    static ColumnReport of(JobPlan plan) {
+        NeededComponents needed = NeededComponents.of(plan);
+        List<Columns> inputs = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            InputPlan<?, ?> input =
+                    step.action() instanceof Action.Read read ? plan.inputs().get(read.input()) : null;
+            if (input != null
+                    && input.files()
+                            .filter(files -> files.format() instanceof RowInput)
+                            .isPresent()) {
+                List<RowType.Field> fields =
+                        RowType.of(step.types().valueClass()).fields();
+                inputs.add(new Columns(
+                        Passwords.hiddenIn(String.join(", ", input.paths())),
+                        needed.after(step.id()).stream()
+                                .mapToObj(i -> fields.get(i).name())
+                                .toList(),
+                        fields.size()));
+            }
+        }
+        return new ColumnReport(inputs);
+    }
+
+    /** A line for each input, each after a line break. */
+    String text() {
+        return inputs.stream()
+                .map(input -> "\n"
+                        + ControlCharacters.escaped("It reads " + input.read.size() + " of "
+                                + Quantities.count(input.declared, "column") + " of " + input.path
+                                + (input.read.isEmpty() ? "" : ": " + String.join(", ", input.read))))
+                .collect(Collectors.joining());
+    }
+
+    List<JsonObject> json() {
+        return inputs.stream()
+                .map(input -> new JsonObject()
+                        .with("path", input.path)
+                        .with("read", input.read)
+                        .with("declared", input.declared))
+                .toList();
+    }
+}
