@@ -17,7 +17,7 @@ import java.util.List;
  */
 public final class SizeEstimates {
     /** Even small workers have five times this much for each task. */
-    private static final long MIN_FOLD_BUFFER = 2 << 20;
+    private static final long DEFAULT_FOLD_BUFFER = 2 << 20;
 
     private static final long MAX_FOLD_BUFFER = 256 << 20;
     /** Tasks in this process take a thirtieth of their share of the heap for a fold's keys. */
@@ -67,14 +67,14 @@ List<Estimate> estimates = new ArrayList<>();
                 splits.stream().map(List::size).toList(),
                 steps,
                 broadcastLimit,
-                (int) Math.max(MIN_FOLD_BUFFER, Math.min(MAX_FOLD_BUFFER, foldBuffer)),
+                (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
                 MERGE_WIDTH,
                 Arrays.stream(inputBytes).sum() >= batchThreshold);
     }
 
     /** The fold buffer of tasks that run in this process. */
     static long localFoldBuffer(int slots) {
-        return Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR;
+        return Math.max(DEFAULT_FOLD_BUFFER, Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR);
     }
 
     /**
