@@ -138,9 +138,7 @@ final class CallWriter {
         if (in.has(FieldType.BYTES) && dice.oneIn(2)) {
             return "return in.map(v -> { %s return v; });".formatted(scrambling());
         }
-        String body = dice.oneIn(4)
-                ? "%s ? v : %s".formatted(value().test(), value().record(in))
-                : made(value());
+        String body = dice.oneIn(4) ? "%s ? v : %s".formatted(value().test(), value().record(in)) : made(value());
         return "return in.map(v -> %s);".formatted(counted(body));
     }
 
@@ -266,11 +264,13 @@ final class CallWriter {
             Field present = new Field(number.type(), false, number.values());
             order = Order.OF_KEYS;
             return "return %s.map(%s).fold((a, b) -> %s).map(x -> %s);"
-                    .formatted(keyed(), function(in, present), present.merged("a", "b"), made(new Scope(dice).with("x")));
+                    .formatted(
+                            keyed(), function(in, present), present.merged("a", "b"), made(new Scope(dice).with("x")));
         }
         String merged = dice.oneIn(3)
                 ? "larger(a, b)"
-                : "new %s(%s)".formatted(in.name(), in.each(i -> in.fields().get(i).merged("a.c" + i, "b.c" + i), ", "));
+                : "new %s(%s)"
+                        .formatted(in.name(), in.each(i -> in.fields().get(i).merged("a.c" + i, "b.c" + i), ", "));
         return "return %s.fold((a, b) -> %s);".formatted(grouped(), merged);
     }
 
@@ -299,7 +299,8 @@ final class CallWriter {
     private String statistic() {
         Field number = new Field(dice.pick(FieldType.DOUBLE, FieldType.DECIMAL), dice.oneIn(2), 300);
         Field whole = new Field(dice.pick(FieldType.INT, FieldType.LONG), dice.oneIn(2), 300);
-        String small = "(%s v) -> %s ((%s) %% 1000)".formatted(in.name(), dice.pick("(int)", "(long)"), value().number());
+        String small =
+                "(%s v) -> %s ((%s) %% 1000)".formatted(in.name(), dice.pick("(int)", "(long)"), value().number());
         return switch (dice.below(9)) {
             case 0 -> "count()";
             case 1, 2 -> dice.pick("min", "max", "count") + "(" + anyFunction() + ")";
@@ -316,8 +317,9 @@ final class CallWriter {
         return switch (dice.below(4)) {
             case 0 -> "return %s.top(%d, %s);".formatted(grouped(), 1 + dice.below(3), anyFunction());
             case 1 -> "return " + grouped() + ".records();";
-            case 2 -> "return %s.mapGroups(vs -> { long n = 0; for (var v : vs) n += %s; return %s; });"
-                    .formatted(grouped(), value().number(), made(new Scope(dice).with("n")));
+            case 2 ->
+                "return %s.mapGroups(vs -> { long n = 0; for (var v : vs) n += %s; return %s; });"
+                        .formatted(grouped(), value().number(), made(new Scope(dice).with("n")));
             default -> """
                 return %s.sortedBy(v -> v.toString())
                     .mapGroups(vs -> { long n = 0; for (var v : vs) n = 31 * n + %s; return %s; });""".formatted(grouped(), value().number(), made(new Scope(dice).with("n")));

@@ -74,7 +74,8 @@ record InputTable(RowFormat format, Path directory, int rows, long bytes) {
             @Override
             public void close() {}
         };
-        try (var writer = format.output(Path.of("unused")).format().forValues(type).open(file)) {
+        try (var writer =
+                format.output(Path.of("unused")).format().forValues(type).open(file)) {
             for (Record row : rows) {
                 writer.write(null, row);
             }

@@ -73,8 +73,10 @@ final class Library implements AutoCloseable {
     private static String classPath() {
         List<String> entries = new ArrayList<>();
         for (Class<?> type : List.of(Dataset.class, Decimal.class, Library.class)) {
-            entries.add(Path.of(URI.create(
-                            type.getProtectionDomain().getCodeSource().getLocation().toString()))
+            entries.add(Path.of(URI.create(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toString()))
                     .toString());
         }
         return String.join(File.pathSeparator, entries);

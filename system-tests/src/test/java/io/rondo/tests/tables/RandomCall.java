@@ -1,6 +1,5 @@
 package io.rondo.tests.tables;
 
-
 /**
  * A few calls of the API as source code, which make one dataset of one or two others.
  *

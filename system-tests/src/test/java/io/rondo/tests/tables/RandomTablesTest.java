@@ -117,19 +117,23 @@ class RandomTablesTest {
         Path plain = outputs.resolve("plain");
         Path batched = outputs.resolve("batched");
         LocalJobRunner.Result oracle = LocalJobRunner.run(job(seed, plain, true));
-        TestJob job = job(seed, batched, false)
-                .setting("rondo.batch-threshold", 0)
-                .setting("rondo.max-attempts", 1);
+        TestJob job =
+                job(seed, batched, false).setting("rondo.batch-threshold", 0).setting("rondo.max-attempts", 1);
         assertEquals(own(oracle.counters()), own(cluster.run(job).counters()), "counters");
         for (int number = 0; number < program.outputs().size(); number++) {
             Written output = program.outputs().get(number);
             Path files = Files.createDirectories(plain.resolve(String.valueOf(number)));
-            for (var part : oracle.files().getOrDefault(number == 0 ? "main" : "main-" + (number + 1), Map.of()).entrySet()) {
+            for (var part : oracle.files()
+                    .getOrDefault(number == 0 ? "main" : "main-" + (number + 1), Map.of())
+                    .entrySet()) {
                 Files.write(files.resolve(part.getKey()), part.getValue());
             }
             List<String> expected = lines(files, output, library);
             List<String> found = lines(batched.resolve(String.valueOf(number)), output, library);
-            assertSame("the records of #" + output.dataset(), expected.stream().sorted(), found.stream().sorted());
+            assertSame(
+                    "the records of #" + output.dataset(),
+                    expected.stream().sorted(),
+                    found.stream().sorted());
             assertSame(
                     "the order of #" + output.dataset(),
                     expected.stream().map(line -> ordered(line, output)),

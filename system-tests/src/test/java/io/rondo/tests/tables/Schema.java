@@ -11,8 +11,8 @@ record Schema(String name, List<Field> fields, String source) {
     static Schema random(String name, Dice dice) {
         boolean flat = !dice.oneIn(3);
         boolean immutable = !dice.oneIn(3);
-        List<Field> fields = Stream.generate(
-                        () -> Field.random(dice, type -> !(flat && type.isNested()) && !(immutable && type.isMutable())))
+        List<Field> fields = Stream.generate(() ->
+                        Field.random(dice, type -> !(flat && type.isNested()) && !(immutable && type.isMutable())))
                 .limit(1 + dice.below(9))
                 .toList();
         Schema bare = new Schema(name, fields, "");

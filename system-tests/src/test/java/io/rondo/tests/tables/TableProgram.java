@@ -22,7 +22,8 @@ final class TableProgram {
     static final class TooLarge extends RuntimeException {}
 
     /** A dataset: an input, or the result of a call on earlier datasets. */
-    private record Node(Schema schema, String keys, Order order, InputTable input, RandomCall call, int first, int second) {}
+    private record Node(
+            Schema schema, String keys, Order order, InputTable input, RandomCall call, int first, int second) {}
 
     /** @param format null for lines of text with the keys */
     record Written(int dataset, Schema schema, Order order, RowFormat format) {}
@@ -39,14 +40,17 @@ final class TableProgram {
         BitSet taken = new BitSet();
         read(dice.pick(library.schemas()));
         for (int calls = 1 + dice.below(MAX_CALLS); calls > 0; calls--) {
-            Node added = call(dice.oneIn(6) ? dice.below(nodes.size()) : nodes.size() - 1);
+            // Only a shuffle that another one follows is free to leave its records unsorted.
+            boolean sorts = calls == 1 && !dice.oneIn(3);
+            Node added = call(dice.oneIn(6) ? dice.below(nodes.size()) : nodes.size() - 1, sorts);
             taken.set(added.first);
             taken.set(added.second);
         }
         for (int dataset = 0; dataset < nodes.size(); dataset++) {
             Node node = nodes.get(dataset);
             if (!taken.get(dataset) || dice.oneIn(15)) {
-                RowFormat format = node.order != Order.OF_KEYS && dice.oneIn(3) ? RowFormat.random(node.schema, dice) : null;
+                RowFormat format =
+                        node.order != Order.OF_KEYS && dice.oneIn(3) ? RowFormat.random(node.schema, dice) : null;
                 outputs.add(new Written(dataset, node.schema, node.order, format));
             }
         }
@@ -56,7 +60,7 @@ final class TableProgram {
                 .orElseThrow();
         settings.put("rondo.split-size", String.valueOf(1 + largest / dice.pick(1, 1, 2, 3)));
         settings.put("rondo.reducers", dice.pick("1", "1", "2", "3"));
-        settings.put("rondo.fold-buffer", dice.pick("1k", "8k", "1m"));
+        settings.put("rondo.fold-buffer", dice.pick("4", "32", "1k", "0"));
         settings.put("rondo.broadcast-limit", dice.pick("0", "2k", "16m", "16m"));
     }
 
@@ -65,11 +69,15 @@ final class TableProgram {
         return nodes.size() - 1;
     }
 
-    private Node call(int first) throws Exception {
+    private Node call(int first, boolean sorts) throws Exception {
         Node input = nodes.get(first);
-        RandomCall call = dice.pick(library.calls().stream()
+        List<RandomCall> fitting = library.calls().stream()
                 .filter(candidate -> candidate.takes(input.schema, input.keys))
-                .toList());
+                .toList();
+        List<RandomCall> sorting = fitting.stream()
+                .filter(candidate -> candidate.order() == Order.OF_KEYS || candidate.order() == Order.OF_VALUES)
+                .toList();
+        RandomCall call = dice.pick(sorts && !sorting.isEmpty() ? sorting : fitting);
         int second = first;
         if (call.other() != null) {
             List<Integer> earlier = IntStream.range(0, nodes.size())
@@ -102,7 +110,8 @@ final class TableProgram {
         List<Dataset<?, ?>> datasets = new ArrayList<>();
         for (Node node : nodes) {
             if (node.call == null) {
-                datasets.add(plan.read(node.input.format().input(node.input.directory(), library.classOf(node.schema))));
+                datasets.add(
+                        plan.read(node.input.format().input(node.input.directory(), library.classOf(node.schema))));
                 continue;
             }
             Counter seen = plan.counter("random", "call" + datasets.size());
@@ -144,8 +153,8 @@ final class TableProgram {
                             : "#%d, with in = #%d and other = #%d: %s\n"
                                     .formatted(dataset, node.first, node.second, node.call.source()));
         }
-        outputs.forEach(output -> text.append("#%d is written as %s\n"
-                .formatted(output.dataset, output.format == null ? "text" : output.format)));
+        outputs.forEach(output -> text.append(
+                "#%d is written as %s\n".formatted(output.dataset, output.format == null ? "text" : output.format)));
         return text.toString();
     }
 }
