@@ -13,6 +13,7 @@ import io.rondo.api.Lookup;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.Descending;
+import io.rondo.base.config.SettingKey;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
 import io.rondo.formats.Csv;
@@ -51,7 +52,13 @@ final class TrainingTables {
         String parquet = directory.resolve("items").toString();
         try (Rondo rondo = Rondo.embedded()) {
             rondo.run(Convert.class, csv, parquet);
-            rondo.run(Query.class, csv, parquet, directory.resolve("answer").toString());
+            rondo.setting(SettingKey.BATCH_THRESHOLD.key(), "0")
+                    .run(
+                            Query.class,
+                            csv,
+                            parquet,
+                            directory.resolve("answer").toString(),
+                            directory.resolve("copy").toString());
         }
     }
 
@@ -67,6 +74,7 @@ final class TrainingTables {
         public void define(Plan plan, Args args) {
             Dataset<Long, Item> few = plan.read(Csv.rows(args.get(0), Item.class));
             Dataset<Long, Item> items = plan.read(Parquet.rows(args.get(1), Item.class));
+            few.write(Parquet.rows(args.get(3)));
             Aggregate<Item, Double> amount = sum(Item::amount);
             Aggregate<Item, Double> mean = mean(Item::amount);
             Aggregate<Item, BigDecimal> price = sum(Item::price);
