@@ -5,6 +5,7 @@ import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.plan.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.LongValueCodec;
 import io.rondo.plan.shuffle.ShuffleShape;
 import java.io.IOException;
 import java.util.Arrays;
@@ -105,8 +106,11 @@ final class FoldedMerge<K, V> {
         return merged;
     }
 
-    /** Decodes a copy of the bytes, since a view must stay valid after the move to the next record. */
+    /** Decodes a copy of the bytes unless they are a long, since a view must stay valid after the move to the next record. */
     private V read(byte[] bytes, int offset, int length) {
+        if (shape.values() instanceof LongValueCodec) {
+            return shape.values().read(input.reset(bytes, offset, length));
+        }
         byte[] own = Arrays.copyOfRange(bytes, offset, offset + length);
         return shape.values().read(input.reset(own, 0, length));
     }

@@ -17,6 +17,12 @@ final class Merger implements AutoCloseable {
     private final int[] tree;
 
     private final boolean[] done;
+
+    /** By cursor: the first and second eight bytes of its key, with the sign flipped so that they compare as signed. */
+    private final long[] firsts;
+
+    private final long[] seconds;
+
     private boolean started;
 
     Merger(List<? extends SegmentSource> sources) throws IOException {
@@ -35,6 +41,8 @@ final class Merger implements AutoCloseable {
         cursors = open.toArray(SegmentCursor[]::new);
         tree = new int[Math.max(1, cursors.length)];
         done = new boolean[cursors.length];
+        firsts = new long[cursors.length];
+        seconds = new long[cursors.length];
     }
 
     /** Moves to the next record, which is then {@link #current} until the next call. */
@@ -60,8 +68,14 @@ final class Merger implements AutoCloseable {
     }
 
     private void advance(int cursor) throws IOException {
-        if (!cursors[cursor].next()) {
+        SegmentCursor record = cursors[cursor];
+        if (record.next()) {
+            firsts[cursor] = record.prefix ^ Long.MIN_VALUE;
+            seconds[cursor] = KeyOrder.prefix(record.key, 0, record.keyLength, Long.BYTES) ^ Long.MIN_VALUE;
+        } else {
             done[cursor] = true;
+            firsts[cursor] = Long.MAX_VALUE;
+            seconds[cursor] = Long.MAX_VALUE;
         }
     }
 
@@ -74,7 +88,7 @@ final class Merger implements AutoCloseable {
         for (int node = count - 1; node > 0; node--) {
             int left = winners[2 * node];
             int right = winners[2 * node + 1];
-            boolean leftWins = isBefore(left, right);
+            boolean leftWins = before(left, right) == 1;
             winners[node] = leftWins ? left : right;
             tree[node] = leftWins ? right : left;
         }
@@ -84,24 +98,39 @@ final class Merger implements AutoCloseable {
     private void replay(int cursor) {
         int winner = cursor;
         for (int node = (cursor + cursors.length) >>> 1; node > 0; node >>>= 1) {
-            if (isBefore(tree[node], winner)) {
-                int loser = winner;
-                winner = tree[node];
-                tree[node] = loser;
-            }
+            // Who wins is hard to predict, so the two change places by a mask and not by a branch.
+            int other = tree[node];
+            int swap = (other ^ winner) & -before(other, winner);
+            tree[node] = other ^ swap;
+            winner ^= swap;
         }
         tree[0] = winner;
     }
 
-    private boolean isBefore(int a, int b) {
+    /** 1 if the record of cursor a comes before that of b, else 0. */
+    private int before(int a, int b) {
+        if (firsts[a] != firsts[b]) {
+            return less(firsts[a], firsts[b]);
+        }
+        if (seconds[a] != seconds[b]) {
+            return less(seconds[a], seconds[b]);
+        }
+        return breakTie(a, b) ? 1 : 0;
+    }
+
+    /** 1 if x is less than y, else 0: the sign of their difference, corrected for overflow (Hacker's Delight, 2-12). */
+    private static int less(long x, long y) {
+        long difference = x - y;
+        return (int) ((difference ^ (x ^ y) & (difference ^ x)) >>> 63);
+    }
+
+    private boolean breakTie(int a, int b) {
         if (done[a] || done[b]) {
             return done[a] == done[b] ? a < b : done[b];
         }
         SegmentCursor left = cursors[a];
         SegmentCursor right = cursors[b];
-        if (left.prefix != right.prefix) {
-            return Long.compareUnsigned(left.prefix, right.prefix) < 0;
-        }
+
         int order = KeyOrder.compareRest(left.key, 0, left.keyLength, right.key, 0, right.keyLength);
         return order != 0 ? order < 0 : a < b;
     }

@@ -65,11 +65,11 @@ public final class Spills implements AutoCloseable {
     /** Adds a spill of at most {@code bound} encoded bytes. */
     public void add(long bound, SpillWriter writer) throws IOException {
         if (bound < Integer.MAX_VALUE / 2 && memory.acquire(bound)) {
-            Bytes bytes = new Bytes((int) Math.max(4096, bound / 2));
+            Bytes bytes = new Bytes((int) bound);
             List<MapOutput.Segment> segments = writer.write(bytes);
-            byte[] exact = bytes.exact();
-            memory.release(bound - exact.length);
-            spills.add(new Spill(segments, exact, null));
+            byte[] kept = bytes.trimmed();
+            memory.release(bound - kept.length);
+            spills.add(new Spill(segments, kept, null));
         } else {
             spills.add(toFile(writer));
         }
@@ -163,8 +163,9 @@ public final class Spills implements AutoCloseable {
             count += length;
         }
 
-        byte[] exact() {
-            return count == bytes.length ? bytes : Arrays.copyOf(bytes, count);
+        /** An array that begins with the bytes. They are copied only if that saves much memory. */
+        byte[] trimmed() {
+            return count >= bytes.length / 4 * 3 ? bytes : Arrays.copyOf(bytes, count);
         }
     }
 }

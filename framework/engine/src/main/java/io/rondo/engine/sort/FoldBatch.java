@@ -2,34 +2,45 @@ package io.rondo.engine.sort;
 
 import io.rondo.api.Emitter;
 import io.rondo.plan.aggregate.Accumulator;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.ImmutableTypes;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
- * Holds records back before they go into a fold table that is larger than the cache. Their slots are first read in one
- * short loop, so the processor waits for all misses at the same time. The records keep their order.
+ * Holds records back, with their keys encoded, before they go into a fold table that is larger than the cache. Their
+ * slots are first read in one short loop, so the processor waits for all misses at the same time. The records keep
+ * their order.
  */
 final class FoldBatch<K, V> implements Emitter<K, V> {
-    private static final int SIZE = 64;
+    private static final int SIZE = 128;
+
+    /** Long keys end a batch early, since they would push the slots out of the cache. */
+    private static final int KEY_BYTES = 8 << 10;
 
     private final FoldBuffer<K, V> table;
-    private final Emitter<K, V> out;
-    private final List<K> keys = new ArrayList<>(SIZE);
-    private final List<V> values = new ArrayList<>(SIZE);
-    private final int[] hashes = new int[SIZE];
-    /** The classes of the last record that could wait. */
-    private Class<?> keyClass;
+    private final Codec<K> codec;
+    private final Runnable spill;
+    private ByteOutput keys = new ByteOutput(2 * KEY_BYTES);
 
+    /** Where each key starts; the element after the last is the end of the last key. */
+    private final int[] keyAt = new int[SIZE + 1];
+
+    private final long[] hashes = new long[SIZE];
+    private final Object[] values = new Object[SIZE];
+    private int count;
+
+    /** The class of the last value that could wait. */
     private Class<?> valueClass;
+
     /** The sum of the slots that were read. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
     private long touched;
 
-    /** @param out adds a record to the table */
-    FoldBatch(FoldBuffer<K, V> table, Emitter<K, V> out) {
+    /** @param spill empties the table */
+    FoldBatch(FoldBuffer<K, V> table, Codec<K> codec, Runnable spill) {
         this.table = table;
-        this.out = out;
+        this.codec = codec;
+        this.spill = spill;
     }
 
     boolean isWorthwhile() {
@@ -38,35 +49,47 @@ final class FoldBatch<K, V> implements Emitter<K, V> {
 
     @Override
     public void emit(K key, V value) {
-        hashes[keys.size()] = table.hashOf(key);
-        keys.add(key);
-        values.add(value);
-        if (keys.size() == SIZE || key == null || value == null || !canWait(key, value)) {
+        keys.position = keyAt[count]; // drops the bytes of a key whose encoding has failed
+        codec.write(key, keys);
+        values[count++] = value;
+        keyAt[count] = keys.position;
+        if (count == SIZE || keys.position > KEY_BYTES || !canWait(value)) {
             flush();
         }
     }
 
-    private boolean canWait(K key, V value) {
-        if (key.getClass() == keyClass && value.getClass() == valueClass) {
-            return true;
+    private boolean canWait(V value) {
+        if (value == null) {
+            return false;
         }
-        boolean immutable =
-                ImmutableTypes.isImmutable(key) && (value instanceof Accumulator || ImmutableTypes.isImmutable(value));
-        keyClass = immutable ? key.getClass() : null;
-        valueClass = value.getClass();
-        return immutable;
+        if (value.getClass() != valueClass) {
+            valueClass = value instanceof Accumulator || ImmutableTypes.isImmutable(value) ? value.getClass() : null;
+        }
+        return valueClass != null;
     }
 
     /** Passes on the records that wait. */
+    @SuppressWarnings("unchecked")
     void flush() {
-        int count = keys.size();
-        for (int i = 0; i < count; i++) {
-            touched += table.touch(hashes[i]);
+        int waiting = count;
+        count = 0;
+        keys.ensure(Arena.SLACK);
+        byte[] bytes = keys.bytes;
+        for (int i = 0; i < waiting; i++) {
+            hashes[i] = FoldBuffer.hash(bytes, keyAt[i], keyAt[i + 1] - keyAt[i]);
         }
-        for (int i = 0; i < count; i++) {
-            out.emit(keys.get(i), values.get(i));
+        long sum = 0;
+        for (int i = 0; i < waiting; i++) {
+            sum += table.touch(hashes[i]);
         }
-        keys.clear();
-        values.clear();
+        touched += sum;
+        for (int i = 0; i < waiting; i++) {
+            while (!table.add(bytes, keyAt[i], keyAt[i + 1] - keyAt[i], hashes[i], (V) values[i])) {
+                spill.run(); // an empty table takes any record
+            }
+        }
+        if (bytes.length > 4 * KEY_BYTES) {
+            keys = new ByteOutput(2 * KEY_BYTES);
+        }
     }
 }

@@ -69,9 +69,12 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     /** Beyond so many bytes they get only half of its size, since their memory may be many times the estimate. */
     private static final int SMALL_OBJECTS = 4 << 20;
 
-    /** Table and keys of this size fit into a core's own cache of 2 MiB. */
-    private static final int CACHED_SLOTS = 1 << 17;
-    /** A table outgrows the cache only if it has folded fewer records than this for each key. */
+    /** A table of this size fits into a core's own cache. */
+    private static final int OWN_CACHE_SLOTS = 1 << 14;
+
+    /** Table and keys of this size fit into the cache that the cores share. */
+    private static final int SHARED_CACHE_SLOTS = 1 << 19;
+    /** A table outgrows the shared cache only if it has folded fewer records than this for each key. */
     private static final int GOOD_FOLDING = 2;
 
     private static final String DOUBLES = Codecs.value(Double.class).name();
@@ -95,8 +98,6 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     private int entries;
     /** The records that were added since the buffer was empty. */
     private long records;
-
-    private final ByteOutput hashed = new ByteOutput(64);
 
     FoldBuffer(ShuffleShape<K, V> shape, int arenaBytes) {
         this.shape = shape;
@@ -145,7 +146,9 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         try {
             arena.begin(entries == 0);
             shape.keys().write(key, arena);
-            added = addEncoded(start, value);
+            int length = arena.position - start;
+            arena.position = start;
+            added = put(arena.bytes, start, length, hash(arena.bytes, start, length), value);
         } catch (Arena.Full e) {
             // the buffer is full
         } finally {
@@ -157,35 +160,53 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     }
 
     /**
-     * Adds the key that is encoded from {@code start} to the arena's tail, or folds its value into the existing entry.
-     * Returns false if the key is new and there is no room.
+     * The same for a key that is encoded elsewhere, with {@link Arena#SLACK} bytes after it.
+     *
+     * @param hash the key's {@link #hash(byte[], int, int)}
      */
-    private boolean addEncoded(int start, V value) {
-        int length = arena.position - start;
-        byte[] bytes = arena.bytes;
+    boolean add(byte[] bytes, int start, int length, long hash, V value) {
+        if (objects != null && objects.held() > maxObjectBytes) {
+            return false;
+        }
+        records++;
+        try {
+            return put(bytes, start, length, hash, value);
+        } catch (Arena.Full e) {
+            return false;
+        }
+    }
+
+    /**
+     * Adds a key, which may be at the arena's tail already, or folds its value into the existing entry. Returns false if
+     * the key is new and there is no room.
+     */
+    private boolean put(byte[] bytes, int start, int length, long hash, V value) {
         long first = word(bytes, start, length);
         long second = word(bytes, start + 8, length - 8);
-        long hash = hash(first, second, bytes, start, length);
         long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << 32;
         int slot = SLOT * ((int) hash & mask);
         for (long tag = table[slot]; tag != 0; tag = table[slot]) {
             long different = (tag ^ mark) >>> 32 | table[slot + FIRST] ^ first | table[slot + SECOND] ^ second;
-            if (different == 0 && (length <= INLINE || sameRest((int) tag - 1, start, length))) {
-                arena.position = start;
+            if (different == 0 && (length <= INLINE || sameRest((int) tag - 1, bytes, start, length))) {
                 foldInto(slot, (int) tag - 1, value);
                 return true;
             }
             slot = slot + SLOT & table.length - 1;
         }
         if (entries == capacity) {
-            if (mask + 1 == maxSlots || mask + 1 == CACHED_SLOTS && records > GOOD_FOLDING * (long) entries) {
+            if (mask + 1 == maxSlots || mask + 1 == SHARED_CACHE_SLOTS && records > GOOD_FOLDING * (long) entries) {
                 return false;
             }
             int grown = Math.min(maxSlots, GROWTH * (mask + 1));
-            makeTable(mask + 1 < CACHED_SLOTS ? Math.min(CACHED_SLOTS, grown) : grown);
-            return addEncoded(start, value);
+            makeTable(mask + 1 < SHARED_CACHE_SLOTS ? Math.min(SHARED_CACHE_SLOTS, grown) : grown);
+            return put(bytes, start, length, hash, value);
         }
         int entry = entries;
+        if (bytes != arena.bytes) {
+            arena.begin(entry == 0);
+            arena.ensure(length);
+            System.arraycopy(bytes, start, arena.bytes, arena.position, length);
+        }
         if (objects == null) {
             table[slot + VALUE] = toBits(value);
         } else {
@@ -194,6 +215,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         table[slot] = mark | entry + 1;
         table[slot + FIRST] = first;
         table[slot + SECOND] = second;
+        arena.position += length;
         keyAt[entry + 1] = arena.position;
         slots[entry] = slot;
         entries = entry + 1;
@@ -205,24 +227,20 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
         return (long) LONGS.get(bytes, start) & MASKS[Math.max(0, Math.min(length, 8))];
     }
 
-    /** Whether the table is larger than the cache. */
+    /** Whether the table is larger than a core's own cache. */
     boolean isLarge() {
-        return mask >= CACHED_SLOTS;
+        return mask >= OWN_CACHE_SLOTS;
     }
 
-    /** The bits of a key's hash that choose its slot. */
-    int hashOf(K key) {
-        hashed.position = 0;
-        shape.keys().write(key, hashed);
-        hashed.ensure(INLINE);
-        int length = hashed.position;
-        return (int) hash(word(hashed.bytes, 0, length), word(hashed.bytes, 8, length - 8), hashed.bytes, 0, length);
-    }
-
-    /** Reads the slot of a hash into the cache. */
-    long touch(int hash) {
-        int slot = SLOT * (hash & mask);
+    /** Reads the slot of a hash into the cache. It may lie in two lines of the cache. */
+    long touch(long hash) {
+        int slot = SLOT * ((int) hash & mask);
         return table[slot] + table[slot + VALUE];
+    }
+
+    /** The hash of an encoded key, with {@link Arena#SLACK} bytes after it. */
+    static long hash(byte[] bytes, int start, int length) {
+        return hash(word(bytes, start, length), word(bytes, start + 8, length - 8), bytes, start, length);
     }
 
     private static long hash(long first, long second, byte[] bytes, int start, int length) {
@@ -240,19 +258,19 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
      * Compares the bytes after those in the slot. The last eight are compared at once, so they may overlap with earlier
      * ones.
      */
-    private boolean sameRest(int entry, int start, int length) {
+    private boolean sameRest(int entry, byte[] bytes, int start, int length) {
         int known = keyAt[entry];
         if (length >= LONG_KEY && keyAt[entry + 1] - known != length) {
             return false;
         }
-        byte[] bytes = arena.bytes;
+        byte[] keys = arena.bytes;
         int last = length - 8;
         for (int i = INLINE; i < last; i += 8) {
-            if ((long) LONGS.get(bytes, known + i) != (long) LONGS.get(bytes, start + i)) {
+            if ((long) LONGS.get(keys, known + i) != (long) LONGS.get(bytes, start + i)) {
                 return false;
             }
         }
-        return (long) LONGS.get(bytes, known + last) == (long) LONGS.get(bytes, start + last);
+        return (long) LONGS.get(keys, known + last) == (long) LONGS.get(bytes, start + last);
     }
 
     private void foldInto(int slot, int entry, V value) {

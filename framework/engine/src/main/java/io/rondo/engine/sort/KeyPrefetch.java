@@ -1,8 +1,8 @@
 package io.rondo.engine.sort;
 
 /**
- * Reads sorted keys into the cache shortly before they are written. They lie scattered, and one short loop lets the
- * misses overlap.
+ * Reads sorted records into the cache shortly before they are written: their beginning, middle and end. They lie
+ * scattered, and one short loop lets the misses overlap.
  */
 final class KeyPrefetch {
     private static final int BATCH = 64;
@@ -23,7 +23,9 @@ final class KeyPrefetch {
         if (index % BATCH == 0) {
             byte[] bytes = keys.bytes();
             for (int i = index; i < Math.min(end, index + BATCH); i++) {
-                touched += bytes[keys.offset(pointers[i])];
+                int start = keys.offset(pointers[i]);
+                int length = keys.recordLength(pointers[i]);
+                touched += bytes[start] + bytes[start + length / 2] + bytes[start + length]; // the arena has slack
             }
         }
         return pointers[index];

@@ -43,7 +43,8 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
         boolean folds = shape.fold().isPresent();
         int arena = folds ? settings.foldArena() : settings.sortArena();
         this.buffer = folds ? new FoldBuffer<>(shape, arena) : new SortBuffer<>(shape, arena);
-        this.batch = buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, this::add) : null;
+        this.batch =
+                buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, shape.keys(), this::spill) : null;
         this.fanIn = settings.fanIn();
         settings.share().need(DataSettings.bufferMemory(arena));
         this.spills = new Spills(settings.scratch(), settings.share(), timer);

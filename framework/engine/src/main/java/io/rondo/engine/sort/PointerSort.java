@@ -4,14 +4,15 @@ import io.rondo.engine.segment.KeyOrder;
 import java.util.Arrays;
 
 /**
- * Sorts pointers to keys by the keys' bytes. The sort is stable: a radix sort from the least significant digit, one
- * byte a pass, over a prefix of eight bytes. Keys with equal prefixes are sorted again by the eight bytes after the
+ * Sorts pointers to keys by the keys' bytes. The sort is stable: a radix sort from the most significant digit,
+ * over a prefix of eight bytes. Keys with equal prefixes are sorted again by the eight bytes after the
  * bytes that all of them share. Small ranges use insertion sort. Pending ranges are in a list and not on the thread's
  * stack, since the keys determine how many levels there are.
  */
 final class PointerSort {
-    private static final int DIGIT = 8;
-    private static final int BUCKETS = 1 << DIGIT;
+    /** The bits of a digit at most: writing to more buckets at once would miss the cache. */
+    private static final int MAX_DIGIT = 11;
+
     private static final int INSERTION = 24;
     /** Ints of a pending range: from, to and depth. */
     private static final int RANGE = 3;
@@ -23,6 +24,11 @@ final class PointerSort {
         int offset(int pointer);
 
         int length(int pointer);
+
+        /** The bytes of the key and of what is written with it. */
+        default int recordLength(int pointer) {
+            return length(pointer);
+        }
     }
 
     private final Keys keys;
@@ -130,22 +136,21 @@ final class PointerSort {
      * begin.
      */
     private int moveShortKeysFirst(int from, int to, int limit) {
-        int[] ordered = new int[to - from];
-        int count = 0;
-        for (int length = Math.max(0, limit - 8); length <= limit; length++) {
-            for (int i = from; i < to; i++) {
-                if (keys.length(pointers[i]) == length) {
-                    ordered[count++] = pointers[i];
-                }
-            }
-        }
-        int boundary = from + count;
+        int longer = Long.BYTES + 1;
+        int[] places = new int[longer + 2];
+        int[] ranks = new int[to - from];
         for (int i = from; i < to; i++) {
-            if (keys.length(pointers[i]) > limit) {
-                ordered[count++] = pointers[i];
-            }
+            ranks[i - from] = Math.min(longer, keys.length(pointers[i]) - (limit - Long.BYTES));
+            places[ranks[i - from] + 1]++;
         }
-        System.arraycopy(ordered, 0, pointers, from, ordered.length);
+        for (int rank = 0; rank < longer; rank++) {
+            places[rank + 1] += places[rank];
+        }
+        int boundary = from + places[longer];
+        int[] unordered = Arrays.copyOfRange(pointers, from, to);
+        for (int i = 0; i < unordered.length; i++) {
+            pointers[from + places[ranks[i]]++] = unordered[i];
+        }
         return boundary;
     }
 
@@ -179,45 +184,70 @@ final class PointerSort {
                 > 0;
     }
 
+    /**
+     * Sorts by the prefixes alone. The digit begins at the highest bit in which they differ, and has about as many values
+     * as there are keys, so that most buckets are small after a pass or two. Each level takes at least four bits.
+     */
     private void radixSort(int from, int to) {
-        if (otherPrefixes == null || otherPrefixes.length < prefixes.length) {
-            otherPrefixes = new long[prefixes.length];
-            otherPointers = new int[prefixes.length];
+        if (to - from <= INSERTION) {
+            insertByPrefix(from, to);
+            return;
         }
-        long[] sourcePrefixes = prefixes;
-        int[] sourcePointers = pointers;
-        long[] targetPrefixes = otherPrefixes;
-        int[] targetPointers = otherPointers;
-        int[] counts = new int[BUCKETS];
-        for (int shift = 0; shift < 64; shift += DIGIT) {
-            Arrays.fill(counts, 0);
-            for (int i = from; i < to; i++) {
-                counts[(int) (sourcePrefixes[i] >>> shift) & BUCKETS - 1]++;
-            }
-            if (counts[(int) (sourcePrefixes[from] >>> shift) & BUCKETS - 1] == to - from) {
-                continue; // all keys have the same digit
-            }
-            int sum = from;
-            for (int digit = 0; digit < BUCKETS; digit++) {
-                int count = counts[digit];
-                counts[digit] = sum;
-                sum += count;
-            }
-            for (int i = from; i < to; i++) {
-                int place = counts[(int) (sourcePrefixes[i] >>> shift) & BUCKETS - 1]++;
-                targetPrefixes[place] = sourcePrefixes[i];
-                targetPointers[place] = sourcePointers[i];
-            }
-            long[] swapPrefixes = sourcePrefixes;
-            sourcePrefixes = targetPrefixes;
-            targetPrefixes = swapPrefixes;
-            int[] swapPointers = sourcePointers;
-            sourcePointers = targetPointers;
-            targetPointers = swapPointers;
+        long differing = 0;
+        for (int i = from + 1; i < to; i++) {
+            differing |= prefixes[i] ^ prefixes[from];
         }
-        if (sourcePrefixes != prefixes) {
-            System.arraycopy(sourcePrefixes, from, prefixes, from, to - from);
-            System.arraycopy(sourcePointers, from, pointers, from, to - from);
+        if (differing == 0) {
+            return;
+        }
+        int digit = Math.min(MAX_DIGIT, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(to - from));
+        int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(differing) - digit);
+        int start = from;
+        for (int end : distribute(from, to, shift, (1 << digit) - 1)) {
+            if (end - start > 1) {
+                radixSort(start, end);
+            }
+            start = end;
+        }
+    }
+
+    /** Orders a range by one digit, stably. Returns where each bucket ends. */
+    private int[] distribute(int from, int to, int shift, int mask) {
+        if (otherPrefixes == null || otherPrefixes.length < to - from) {
+            otherPrefixes = new long[to - from];
+            otherPointers = new int[to - from];
+        }
+        System.arraycopy(prefixes, from, otherPrefixes, 0, to - from);
+        System.arraycopy(pointers, from, otherPointers, 0, to - from);
+        int[] places = new int[mask + 1];
+        for (int i = from; i < to; i++) {
+            places[(int) (prefixes[i] >>> shift) & mask]++;
+        }
+        int sum = from;
+        for (int bucket = 0; bucket <= mask; bucket++) {
+            int count = places[bucket];
+            places[bucket] = sum;
+            sum += count;
+        }
+        for (int i = 0; i < to - from; i++) {
+            int place = places[(int) (otherPrefixes[i] >>> shift) & mask]++;
+            prefixes[place] = otherPrefixes[i];
+            pointers[place] = otherPointers[i];
+        }
+        return places;
+    }
+
+    private void insertByPrefix(int from, int to) {
+        for (int i = from + 1; i < to; i++) {
+            long prefix = prefixes[i];
+            int pointer = pointers[i];
+            int j = i;
+            for (; j > from && prefixes[j - 1] + Long.MIN_VALUE > prefix + Long.MIN_VALUE; j--) { // as unsigned
+                prefixes[j] = prefixes[j - 1];
+                pointers[j] = pointers[j - 1];
+            }
+            prefixes[j] = prefix;
+            pointers[j] = pointer;
         }
     }
 }

@@ -97,6 +97,11 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
             public int length(int pointer) {
                 return index[ENTRY * pointer + 1];
             }
+
+            @Override
+            public int recordLength(int pointer) {
+                return length(pointer) + index[ENTRY * pointer + 2];
+            }
         };
         PointerSort sort = new PointerSort(keys);
         PartitionBuckets buckets = PartitionBuckets.of(partitions, entries, shape.partitions());

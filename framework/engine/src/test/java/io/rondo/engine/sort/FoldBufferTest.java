@@ -1,6 +1,8 @@
 package io.rondo.engine.sort;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Combiner;
@@ -71,6 +73,21 @@ class FoldBufferTest {
                 assertTrue(buffer.add(record.getKey(), record.getValue()), "an empty buffer takes any record");
             }
         }
+        empty(buffer, shape, sums);
+        assertEquals(sums, throughBatch(shape, arena, records));
+        return sums;
+    }
+
+    private static <V> Map<String, V> throughBatch(
+            ShuffleShape<String, V> shape, int arena, List<Map.Entry<String, V>> records) throws IOException {
+        FoldBuffer<String, V> buffer = new FoldBuffer<>(shape, arena);
+        Map<String, V> sums = new HashMap<>();
+        FoldBatch<String, V> batch = new FoldBatch<>(buffer, shape.keys(), () -> {
+            assertFalse(buffer.isEmpty(), "an empty buffer takes any record");
+            assertDoesNotThrow(() -> empty(buffer, shape, sums));
+        });
+        records.forEach(record -> batch.emit(record.getKey(), record.getValue()));
+        batch.flush();
         empty(buffer, shape, sums);
         return sums;
     }
