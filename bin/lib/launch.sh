@@ -214,6 +214,8 @@ make_class_archive() { # directory
   if [ "${version:-17}" -ge 25 ]; then
     name=classes.aot
     flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
+    # Profiles of such small jobs would have the compilers work on the wrong methods.
+    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
   else
     flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
   fi
