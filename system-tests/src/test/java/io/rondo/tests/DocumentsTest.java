@@ -130,7 +130,7 @@ class DocumentsTest {
         assertExists(TYPE, name -> {
             String type = name.group(1);
             String member = name.group(2);
-            if (member == null || !CLASSES.containsKey(type)) {
+            if (member == null || member.equals("class") || !CLASSES.containsKey(type)) {
                 return words.contains(type);
             }
             boolean own = Pattern.compile("\\b" + member + "\\b")
