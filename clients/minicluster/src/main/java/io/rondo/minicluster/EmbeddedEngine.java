@@ -70,7 +70,7 @@ public final class EmbeddedEngine implements Engine {
     private MiniCluster startCluster() {
         Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
         MiniClusterSettings shape = new MiniClusterSettings(data, true, 1, 1, 1, settings);
-        return parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), false));
+        return parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), true));
     }
 
     private MiniCluster cluster() {

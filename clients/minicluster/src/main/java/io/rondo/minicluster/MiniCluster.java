@@ -83,14 +83,15 @@ public final class MiniCluster implements AutoCloseable {
     private final JobClient jobs;
     private final Rondo client;
 
-    private final boolean keepsLogs;
+    private final boolean embedded;
 
     /**
      * @param data the cluster's directory; closed with the cluster
-     * @param keepsLogs false if nobody could read attempts' logs later, so that tasks just print
+     * @param embedded whether the cluster serves one client and ends with it. Nobody could read its data or its attempts'
+     *     logs later, so it syncs nothing, and tasks just print.
      */
-    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean keepsLogs) {
-        this.keepsLogs = keepsLogs;
+    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean embedded) {
+        this.embedded = embedded;
         this.shape = shape;
         closer.add(data);
         this.networks = closer.add(networks);
@@ -138,12 +139,12 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Starts a cluster with other networks, for example so that other processes can reach it. */
     public static MiniCluster start(MiniClusterSettings shape, Networks networks) {
-        return new MiniCluster(shape, shape.takeDirectory(), networks, true);
+        return new MiniCluster(shape, shape.takeDirectory(), networks, false);
     }
 
     private EmbeddedZooKeeper startZooKeeper() {
         Path data = shape.data().resolve("zookeeper");
-        return shape.temporary()
+        return embedded
                 ? EmbeddedZooKeeper.startTemporary(data, zooKeeperSecret)
                 : EmbeddedZooKeeper.start(data, 0, zooKeeperSecret);
     }
@@ -207,7 +208,7 @@ public final class MiniCluster implements AutoCloseable {
         StorageNodeSettings settings =
                 StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
         StorageNode node = running.add(StorageNode.start(
-                change.apply(shape.temporary() ? settings.withoutSync() : settings),
+                change.apply(embedded ? settings.withoutSync() : settings),
                 networks.rpc(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
                 coordination));
@@ -379,7 +380,7 @@ public final class MiniCluster implements AutoCloseable {
                                 networks.bind(),
                                 networks.host(),
                                 shape.workers())
-                        .keepingLogs(keepsLogs),
+                        .keepingLogs(!embedded),
                 networks.rpc(PeerRole.WORKER),
                 networks.bulk(PeerRole.WORKER),
                 masterAddresses(),

@@ -35,7 +35,7 @@ public final class ThreadCluster implements AutoCloseable {
         Secrets.generate(directory, ROLES);
         Secrets secrets = Secrets.load(directory);
         cluster = closer.add(
-                new MiniCluster(shape, data, Networks.tcp(shape.settings().text(SettingKey.BIND), secrets), true));
+                new MiniCluster(shape, data, Networks.tcp(shape.settings().text(SettingKey.BIND), secrets), false));
         master = cluster.master().orElseThrow();
         Path client = shape.data().resolve("secrets/client");
         Secrets.share(directory, client, List.of("client"));
