@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.security.CodeSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -71,20 +72,26 @@ final class ClassFile {
         }
     }
 
-    /** Decodes one method, without its line numbers. Null if the class itself does not declare it. */
-    synchronized MethodNode method(String name, String descriptor) {
-        MethodNode[] found = new MethodNode[1];
+    /** Decodes one method. Null if the class itself does not declare it. */
+    MethodNode method(String name, String descriptor) {
+        return methods(List.of(name.concat(descriptor)))[0];
+    }
+
+    /** The same for several in one pass, each given by its name followed by its descriptor. */
+    synchronized MethodNode[] methods(List<String> wanted) {
+        MethodNode[] found = new MethodNode[wanted.size()];
         ClassVisitor search = new ClassVisitor(Opcodes.ASM9) {
             @Override
-            public MethodVisitor visitMethod(int access, String other, String types, String generic, String[] thrown) {
-                if (!other.equals(name) || !types.equals(descriptor)) {
+            public MethodVisitor visitMethod(int access, String name, String types, String generic, String[] thrown) {
+                int index = wanted.indexOf(name.concat(types));
+                if (index < 0) {
                     return null;
                 }
-                found[0] = new MethodNode(Opcodes.ASM9, access, name, descriptor, null, null);
-                return found[0];
+                found[index] = new MethodNode(Opcodes.ASM9, access, name, types, null, null);
+                return found[index];
             }
         };
         reader.accept(search, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return found[0];
+        return found;
     }
 }

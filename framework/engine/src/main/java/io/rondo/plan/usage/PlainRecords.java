@@ -1,6 +1,8 @@
 package io.rondo.plan.usage;
 
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -40,13 +42,19 @@ public final class PlainRecords {
 
     private static boolean isPlain(ClassFile file, RecordComponent[] components) {
         Type[] types = new Type[components.length];
+        List<String> wanted = new ArrayList<>();
         for (int i = 0; i < types.length; i++) {
             types[i] = Type.getType(components[i].getType());
-            if (!onlyReturns(file.method(components[i].getName(), Type.getMethodDescriptor(types[i])), components[i])) {
+            wanted.add(components[i].getName().concat(Type.getMethodDescriptor(types[i])));
+        }
+        wanted.add("<init>".concat(Type.getMethodDescriptor(Type.VOID_TYPE, types)));
+        MethodNode[] methods = file.methods(wanted);
+        for (int i = 0; i < types.length; i++) {
+            if (!onlyReturns(methods[i], components[i])) {
                 return false;
             }
         }
-        return onlyStores(file.method("<init>", Type.getMethodDescriptor(Type.VOID_TYPE, types)), components, types);
+        return onlyStores(methods[types.length], components, types);
     }
 
     /** {@code return this.component;} */

@@ -50,6 +50,7 @@ final class RecordTracer {
 
     private int depth;
 
+    /** @param record a plain one */
     RecordTracer(Class<?> record) {
         this.record = record;
         this.recordName = Type.getInternalName(record);
@@ -75,6 +76,10 @@ final class RecordTracer {
             return !call.desc.endsWith(")Z");
         }
         if (onRecord && call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;")) {
+            return false;
+        }
+        if (onRecord && call.owner.equals(recordName) && call.desc.startsWith("()") && fields.containsKey(call.name)) {
+            read.set(fields.get(call.name)); // an accessor
             return false;
         }
         try {
