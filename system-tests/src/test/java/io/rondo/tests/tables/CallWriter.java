@@ -58,6 +58,7 @@ final class CallWriter {
                 this::semiJoin,
                 this::cogroup,
                 this::lookup,
+                this::total,
                 this::fold,
                 this::aggregate,
                 this::aggregate,
@@ -122,6 +123,10 @@ final class CallWriter {
         if (dice.oneIn(3)) {
             needs = OWN_KEYS;
             return "in.byKey()";
+        }
+        if (!in.isMutable() && dice.oneIn(8)) {
+            leaves = in.name();
+            return "in.groupBy(v -> v)";
         }
         return keyed().replace("in.keyBy", "in.groupBy") + (dice.oneIn(8) ? ".reducers(2)" : "");
     }
@@ -250,10 +255,35 @@ final class CallWriter {
     }
 
     private String lookup() {
+        String table = "var table = %s.fold((a, b) -> larger(a, b)).lookup();\n".formatted(otherKeyed());
+        String asking = "v -> { var w = table.get(" + value().value(key) + "); return %s; }";
+        Scope both = value().with("w", other, true);
+        if (dice.oneIn(4)) {
+            String sum = "sum((%s v) -> (long) hash(table.get(%s)))".formatted(in.name(), value().value(key));
+            return table
+                    + "return %s.aggregate(%s).map(x -> %s);"
+                            .formatted(grouped(), sum, made(new Scope(dice).with("x")));
+        }
         order = Order.OF_INPUT;
-        return """
-            var table = %s.fold((a, b) -> larger(a, b)).lookup();
-            return in.map(v -> { var w = table.get(%s); return %s; });""".formatted(otherKeyed(), value().value(key), made(value().with("w", other, true)));
+        boolean filters = dice.oneIn(3);
+        return table
+                + "return in.%s(%s);"
+                        .formatted(
+                                filters ? "filter" : "map", asking.replace("%s", filters ? both.test() : made(both)));
+    }
+
+    /** One number of the other dataset, for each record: from a lookup, or by a join without keys. */
+    private String total() {
+        takesOther = true;
+        String total = "other.aggregate(count(%s))".formatted(function(other, key));
+        String result = made(value().with("n"));
+        if (dice.oneIn(2)) {
+            order = Order.OF_INPUT;
+            return "var total = %s.lookup();\nreturn in.map(v -> { var n = total.get(null); return %s; });"
+                    .formatted(total, result);
+        }
+        leaves = NO_KEYS;
+        return "return in.keyBy(v -> (Void) null).join(%s, (v, n) -> %s);".formatted(total, result);
     }
 
     // Groups
@@ -314,16 +344,28 @@ final class CallWriter {
     }
 
     private String groups() {
-        return switch (dice.below(4)) {
+        return switch (dice.below(5)) {
             case 0 -> "return %s.top(%d, %s);".formatted(grouped(), 1 + dice.below(3), anyFunction());
             case 1 -> "return " + grouped() + ".records();";
             case 2 ->
                 "return %s.mapGroups(vs -> { long n = 0; for (var v : vs) n += %s; return %s; });"
                         .formatted(grouped(), value().number(), made(new Scope(dice).with("n")));
+            case 3 -> reducer();
             default -> """
                 return %s.sortedBy(v -> v.toString())
                     .mapGroups(vs -> { long n = 0; for (var v : vs) n = 31 * n + %s; return %s; });""".formatted(grouped(), value().number(), made(new Scope(dice).with("n")));
         };
+    }
+
+    private String reducer() {
+        String groups = grouped();
+        order = Order.NONE;
+        leaves = key.type().boxed;
+        return """
+            Reducer<Object, %s, %s, %1$s> each = (k, vs, out) -> {
+                for (var v : vs) { seen.add(1); if (%s) out.emit(%s, v); } };
+            return %s.reduce(each, %2$s.class, %1$s.class);""".formatted(
+                        in.name(), leaves, value().test(), value().with("k").value(key), groups);
     }
 
     // All records

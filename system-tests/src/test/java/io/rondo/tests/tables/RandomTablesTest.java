@@ -9,6 +9,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.base.config.Settings;
 import io.rondo.base.disk.Disk;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
@@ -60,7 +61,7 @@ class RandomTablesTest {
 
     @Test
     void aFewPrograms() throws Exception {
-        run(10, 2);
+        run(8, 2);
     }
 
     @Test
@@ -72,7 +73,8 @@ class RandomTablesTest {
 
     private void run(int programs, int schemas) throws Exception {
         long seed = SEED;
-        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
+        Settings unsynced = Settings.of(Map.of("rondo.durability", "none"));
+        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small().with(unsynced))) {
             while (wanted(programs) > 0) {
                 long number = Math.floorDiv(seed, SEEDS_PER_LIBRARY);
                 long last = (number + 1) * SEEDS_PER_LIBRARY;
