@@ -25,6 +25,10 @@
       <artifactId>commons-cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-api</artifactId>
     </dependency>

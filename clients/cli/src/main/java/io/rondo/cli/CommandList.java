@@ -44,7 +44,7 @@ final class CommandList {
             foreign(
                     "benchmark",
                     "measures Rondo beside other systems",
-                    "--runs --peer-runs --text --folder --scale --only --page"));
+                    "--runs --peer-runs --text --folder --scale --only --queries --baseline --resume --page"));
 
     private CommandList() {}
 

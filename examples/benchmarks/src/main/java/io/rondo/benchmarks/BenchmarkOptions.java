@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.Options;
@@ -19,7 +20,10 @@ import org.apache.commons.cli.ParseException;
  * @param text the user's own input for the word counts
  * @param directory for inputs and results
  * @param scale factor for the sizes of inputs
- * @param only a prefix of the names of systems to run
+ * @param only prefixes of the names of systems to run
+ * @param queries the numbers of the queries of TPC-H to run
+ * @param baseline another checkout of Rondo, for the row small
+ * @param resume whether the runs of earlier commands count, see {@link KeptRuns}
  * @param pages the pages to update; a result goes to the first that has its section, or else to the last
  */
 record BenchmarkOptions(
@@ -29,7 +33,10 @@ record BenchmarkOptions(
         Optional<Path> text,
         Path directory,
         double scale,
-        String only,
+        List<String> only,
+        List<Integer> queries,
+        Optional<Path> baseline,
+        boolean resume,
         List<Path> pages) {
     private static final Options OPTIONS = new Options()
             .addOption(null, "runs", true, "how often each system runs (3)")
@@ -37,7 +44,12 @@ record BenchmarkOptions(
             .addOption(null, "text", true, "your own input file for the word counts")
             .addOption(null, "folder", true, "the directory for inputs and results (/var/tmp/rondo-benchmarks)")
             .addOption(null, "scale", true, "factor for the sizes of inputs (1)")
-            .addOption(null, "only", true, "run only systems whose name starts with this, for example Rondo")
+            .addOption(
+                    null, "only", true, "run only systems whose name starts with this, for example Rondo; repeatable")
+            .addOption(null, "queries", true, "the queries of TPC-H to run, for example 1,6,18 (all)")
+            .addOption(null, "baseline", true, "another checkout of Rondo, which takes part in the row small")
+            .addOption(
+                    null, "resume", false, "count the runs that are kept in the folder, and make only the missing ones")
             .addOption(
                     null,
                     "page",
@@ -47,6 +59,8 @@ record BenchmarkOptions(
 
     BenchmarkOptions {
         rows = List.copyOf(rows);
+        only = List.copyOf(only);
+        queries = List.copyOf(queries);
         pages = List.copyOf(pages);
     }
 
@@ -81,8 +95,35 @@ record BenchmarkOptions(
                 Path.of(line.getOptionValue("folder", "/var/tmp/rondo-benchmarks"))
                         .toAbsolutePath(),
                 scale,
-                line.getOptionValue("only", ""),
+                line.hasOption("only") ? List.of(line.getOptionValues("only")) : List.of(""),
+                queries(line),
+                baseline(line),
+                line.hasOption("resume"),
                 pages(line, root));
+    }
+
+    private static List<Integer> queries(CommandLine line) {
+        if (!line.hasOption("queries")) {
+            return TpchQuery.NUMBERS;
+        }
+        String given = line.getOptionValue("queries");
+        if (given.matches("\\d{1,2}(,\\d{1,2})*")) {
+            List<Integer> queries =
+                    Stream.of(given.split(",")).map(Integer::valueOf).distinct().toList();
+            if (TpchQuery.NUMBERS.containsAll(queries)) {
+                return queries;
+            }
+        }
+        throw new IllegalArgumentException("--queries is " + given + ", not numbers from 1 to 22 such as 1,6,18.");
+    }
+
+    private static Optional<Path> baseline(CommandLine line) {
+        Optional<Path> checkout = Optional.ofNullable(line.getOptionValue("baseline"))
+                .map(name -> Path.of(name).toAbsolutePath().normalize());
+        if (checkout.isPresent() && !Files.isExecutable(checkout.get().resolve("bin/submit"))) {
+            throw new IllegalArgumentException("--baseline is " + checkout.get() + ", which has no bin/submit.");
+        }
+        return checkout;
     }
 
     private static List<Path> pages(CommandLine line, Path root) {
@@ -126,16 +167,17 @@ record BenchmarkOptions(
     /** Returns the row with the selected systems only. */
     BenchmarkRow select(BenchmarkRow row) {
         List<Contender> left = row.contenders().stream()
-                .filter(contender -> contender.system().startsWith(only))
+                .filter(contender -> only.stream().anyMatch(contender.system()::startsWith))
                 .toList();
         if (left.isEmpty()) {
-            throw new IllegalArgumentException("No system of the row " + row.name() + " begins with " + only
+            throw new IllegalArgumentException("No system of the row " + row.name() + " begins with "
+                    + String.join(" or ", only)
                     + ". It has "
                     + String.join(
                             ", ",
                             row.contenders().stream().map(Contender::system).toList())
                     + ".");
         }
-        return new BenchmarkRow(row.name(), row.work(), row.ordered(), row.rounded(), left);
+        return new BenchmarkRow(row.name(), row.work(), row.comparison(), left);
     }
 }

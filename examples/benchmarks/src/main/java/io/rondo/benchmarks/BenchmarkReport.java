@@ -3,10 +3,14 @@ package io.rondo.benchmarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Writes the result of a row into its section of a page. The rest of the page is written by hand. */
 final class BenchmarkReport {
@@ -19,14 +23,23 @@ final class BenchmarkReport {
         this.pages = files.stream().map(SectionedPage::new).toList();
     }
 
-    /** Writes to the first page that has the row's section, or else to the last. */
     void put(RowResult result, String machine) throws IOException {
-        String name = result.row().name();
+        put(result.row().name(), machine, unstated -> section(result, unstated));
+    }
+
+    void put(QuerySuite suite, SuiteResult result, String machine) throws IOException {
+        if (!result.isEmpty()) {
+            put(suite.name(), machine, unstated -> section(suite, result, unstated));
+        }
+    }
+
+    /** Writes to the first page that has the section, or else to the last. */
+    private void put(String name, String machine, Function<Optional<String>, String> section) throws IOException {
         for (int i = 0; i < pages.size(); i++) {
             SectionedPage page = pages.get(i);
             if (page.has(name) || i == pages.size() - 1) {
                 boolean stated = page.text().contains("Hardware: " + machine + ".");
-                page.put(name, section(result, stated ? Optional.empty() : Optional.of(machine)));
+                page.put(name, section.apply(stated ? Optional.empty() : Optional.of(machine)));
                 return;
             }
         }
@@ -38,18 +51,37 @@ final class BenchmarkReport {
         if (!result.same()) {
             notes.add("**The results differ.**");
         }
-        if (!runs(result).equals(USUAL_RUNS)) {
-            notes.add("Runs: " + runs(result) + ".");
+        if (result.row().comparison().sizesDiffer()) {
+            notes.add(result.runs().keySet().stream()
+                    .map(system -> system + " " + size(result.median(system, Measurement::outputBytes)))
+                    .collect(Collectors.joining(", ", "Size of the files: ", ".")));
+        }
+        Map<String, Integer> runs = new LinkedHashMap<>();
+        result.runs().forEach((system, measured) -> runs.put(system, measured.size()));
+        return result.row().work() + "\n\n" + (result.figures().isEmpty() ? times(result) : figures(result))
+                + footnote(notes, runs, machine);
+    }
+
+    static String section(QuerySuite suite, SuiteResult result, Optional<String> machine) {
+        List<String> notes = result.differing().stream()
+                .map(query -> "**The answers to query " + query + " differ.**")
+                .toList();
+        return suite.work() + "\n\n" + result.table() + footnote(notes, result.runs(), machine);
+    }
+
+    private static String footnote(List<String> first, Map<String, Integer> runs, Optional<String> machine) {
+        List<String> notes = new ArrayList<>(first);
+        if (!runs(runs).equals(USUAL_RUNS)) {
+            notes.add("Runs: " + runs(runs) + ".");
         }
         machine.ifPresent(name -> notes.add("Measured on " + name + "."));
-        return result.row().work() + "\n\n" + (result.figures().isEmpty() ? times(result) : figures(result))
-                + (notes.isEmpty() ? "" : "\n" + String.join(" ", notes) + "\n");
+        return notes.isEmpty() ? "" : "\n" + String.join(" ", notes) + "\n";
     }
 
     private static String times(RowResult result) {
         StringBuilder text = new StringBuilder();
         text.append("| System | Seconds | Ratio | CPU seconds | Memory | Disk |\n|---|---|---|---|---|---|\n");
-        String first = result.row().contenders().get(0).system();
+        String first = result.runs().keySet().iterator().next();
         for (String system : result.runs().keySet()) {
             double seconds = result.median(system, Measurement::wallSeconds);
             text.append(String.format(
@@ -97,18 +129,18 @@ final class BenchmarkReport {
     }
 
     /** The number of runs of the first system, and of systems with fewer runs. */
-    private static String runs(RowResult result) {
-        int most = result.runs().values().iterator().next().size();
+    private static String runs(Map<String, Integer> runs) {
+        int most = runs.values().iterator().next();
         StringBuilder text = new StringBuilder().append(most);
-        result.runs().forEach((system, measured) -> {
-            if (measured.size() != most) {
-                text.append("; ").append(system).append(": ").append(measured.size());
+        runs.forEach((system, count) -> {
+            if (count != most) {
+                text.append("; ").append(system).append(": ").append(count);
             }
         });
         return text.toString();
     }
 
-    private static String size(double bytes) {
+    static String size(double bytes) {
         return bytes < 1e9
                 ? String.format(Locale.ROOT, "%.0f MB", Math.max(0, bytes) / 1e6)
                 : String.format(Locale.ROOT, "%.2f GB", bytes / 1e9);

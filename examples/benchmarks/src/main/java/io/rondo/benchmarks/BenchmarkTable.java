@@ -10,10 +10,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All rows of the benchmark. Inputs are generated when their row is requested. */
+/** All rows of the benchmark but the suites of {@link TpchTable}. Inputs are generated when their row is requested. */
 final class BenchmarkTable {
     /** In the order of execution. The last one runs only on request, since it needs 40 GB of disk. */
     static final List<String> NAMES = List.of(
+            "tpch",
+            "tpch-decimals",
+            "tpch-growth",
+            "tpch-heap",
+            "tpch-workers",
+            "csv-query",
+            "csv-to-parquet",
             "small",
             "warm",
             "dispatch",
@@ -46,18 +53,18 @@ final class BenchmarkTable {
     private final Inputs inputs;
     private final SystemCommands systems;
     private final Optional<Path> text;
+    private final Optional<Path> baseline;
     private final double scale;
+    private final TpchTable tpch;
 
-    /**
-     * @param text the user's own input for the word counts; otherwise one is generated
-     * @param scale factor for the sizes of inputs
-     */
-    BenchmarkTable(Path directory, SystemCommands systems, Optional<Path> text, double scale) {
-        this.directory = directory;
+    BenchmarkTable(BenchmarkOptions options, SystemCommands systems, TpchTable tpch) {
+        this.directory = options.directory();
         this.inputs = new Inputs(directory);
         this.systems = systems;
-        this.text = text;
-        this.scale = scale;
+        this.text = options.text();
+        this.baseline = options.baseline();
+        this.scale = options.scale();
+        this.tpch = tpch;
     }
 
     private long scaled(long full) {
@@ -70,6 +77,8 @@ final class BenchmarkTable {
 
     BenchmarkRow row(String name) throws IOException, InterruptedException {
         return switch (name) {
+            case "csv-query" -> tpch.csvQuery(name);
+            case "csv-to-parquet" -> tpch.csvToParquet(name);
             case "small" -> small();
             case "warm" -> warm();
             case "dispatch" -> dispatch();
@@ -99,17 +108,21 @@ final class BenchmarkTable {
         };
     }
 
-    private BenchmarkRow small() throws IOException {
+    private BenchmarkRow small() throws IOException, InterruptedException {
         Path input = inputs.text(1_000_000);
-        return new BenchmarkRow(
-                "small",
-                "Word count of 1 MB, from a cold start.",
-                false,
-                List.of(
-                        systems.rondo("Rondo", "wordcount", input),
-                        systems.spark("wordcount", input),
-                        systems.hadoop("local", "wordcount", input),
-                        systems.hadoop("yarn", "wordcount", input)));
+        List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "wordcount", input)));
+        if (baseline.isPresent()) {
+            Path checkout = baseline.get();
+            // A checkout builds itself at its first command, which must not be a measured one.
+            List<String> help = List.of(checkout.resolve("bin/submit").toString(), "--help");
+            MeasuredProcess.run(help, directory, directory.resolve("log-baseline"));
+            all.add(new SystemCommands(checkout, directory)
+                    .rondo("Rondo, " + checkout.getFileName(), "wordcount", input));
+        }
+        all.add(systems.spark("wordcount", input));
+        all.add(systems.hadoop("local", "wordcount", input));
+        all.add(systems.hadoop("yarn", "wordcount", input));
+        return new BenchmarkRow("small", "Word count of 1 MB, from a cold start.", false, all);
     }
 
     private BenchmarkRow warm() throws IOException {
@@ -150,16 +163,14 @@ final class BenchmarkTable {
 
     private BenchmarkRow wordCount() throws IOException {
         Path input = text();
-        return new BenchmarkRow(
-                "wordcount",
-                "Word count of " + megabytes(input) + " into two sorted parts.",
-                false,
-                List.of(
-                        systems.rondo("Rondo", "wordcount", input),
-                        systems.rondo("Rondo, byte views", "wordcount-bytes", input),
-                        systems.spark("wordcount", input),
-                        systems.hadoop("local", "wordcount", input),
-                        systems.hadoop("yarn", "wordcount", input)));
+        List<Contender> all = new ArrayList<>();
+        all.add(systems.rondo("Rondo", "wordcount", input));
+        all.add(systems.rondo("Rondo, byte views", "wordcount-bytes", input));
+        all.addAll(new SqlEngines(directory).wordCount(input));
+        all.add(systems.spark("wordcount", input));
+        all.add(systems.hadoop("local", "wordcount", input));
+        all.add(systems.hadoop("yarn", "wordcount", input));
+        return new BenchmarkRow("wordcount", "Word count of " + megabytes(input) + " into sorted parts.", false, all);
     }
 
     private BenchmarkRow groups() throws IOException {
@@ -180,6 +191,7 @@ final class BenchmarkTable {
         Path input = rows(scaled);
         Stream<Contender> all = Stream.of(systems.rondo("Rondo", "terasort", input), systems.gnuSort(input));
         if (peers) {
+            all = Stream.concat(all, new SqlEngines(directory).sort(input).stream());
             all = Stream.concat(all, Stream.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
         }
         return new BenchmarkRow(
@@ -264,8 +276,7 @@ final class BenchmarkTable {
         return new BenchmarkRow(
                 "pagerank",
                 String.format(Locale.ROOT, "PageRank, 10 iterations on %,d edges.", edges),
-                false,
-                true,
+                Comparison.roundedLines(),
                 List.of(
                         systems.rondo("Rondo", "pagerank", input).withArgument("10"),
                         systems.spark("pagerank", input).withArgument("10")));

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** {@code bin/benchmark}: runs rows of the table, prints their results and adds them to docs/benchmarks.md. */
 public final class Benchmarks {
@@ -36,7 +35,7 @@ public final class Benchmarks {
                 document.with("help", BenchmarkOptions.usage());
                 return 0;
             }
-            return run(BenchmarkOptions.of(args, root), root, rows)
+            return new BenchmarkRun(BenchmarkOptions.of(args, root), root, machine(), rows).run()
                     ? 0
                     : fail(document, false, "Results differ, or rows failed; see above.");
         } catch (IllegalArgumentException e) {
@@ -59,34 +58,6 @@ public final class Benchmarks {
                         ? CommandFailure.document("REFUSED", exit, ErrorKind.USER, "bad-use", message)
                         : CommandFailure.document("FAILED", exit, ErrorKind.INTERNAL, "rows-failed", message));
         return exit;
-    }
-
-    /**
-     * Returns whether all rows ran and all results were equal. A row that fails changes neither the page nor the other
-     * rows.
-     */
-    private static boolean run(BenchmarkOptions options, Path root, List<JsonObject> rows)
-            throws IOException, InterruptedException {
-        Files.createDirectories(options.directory());
-        BenchmarkTable table = new BenchmarkTable(
-                options.directory(), new SystemCommands(root, options.directory()), options.text(), options.scale());
-        RowRunner comparison = new RowRunner(options.directory(), options.runs(), options.peerRuns());
-        boolean same = true;
-        for (String name : options.rows()) {
-            RowResult result;
-            try {
-                result = comparison.run(options.select(table.row(name)));
-            } catch (IllegalStateException e) {
-                System.err.println("The row " + name + " failed: " + e.getMessage());
-                same = false;
-                continue;
-            }
-            System.out.println("## " + name + "\n\n" + BenchmarkReport.section(result, Optional.of(machine())));
-            new BenchmarkReport(options.pages()).put(result, machine());
-            rows.add(result.document());
-            same &= result.same();
-        }
-        return same;
     }
 
     private static String machine() throws IOException {

@@ -9,18 +9,29 @@ import java.util.stream.Stream;
  *
  * @param slow whether it takes many times as long as the others, so that it may run less often
  * @param system the name in the table, for example {@code Rondo} or {@code Spark local[2]}
+ * @param servers running processes that work for the command
  */
-record Contender(String system, boolean slow, List<String> command, Path output) {
+record Contender(String system, boolean slow, List<String> command, Path output, List<ProcessHandle> servers) {
     Contender {
         command = List.copyOf(command);
+        servers = List.copyOf(servers);
+    }
+
+    Contender(String system, boolean slow, List<String> command, Path output) {
+        this(system, slow, command, output, List.of());
     }
 
     /** The same with one more argument, after the output. */
     Contender withArgument(String argument) {
-        return new Contender(
-                system,
-                slow,
-                Stream.concat(command.stream(), Stream.of(argument)).toList(),
-                output);
+        return with(Stream.concat(command.stream(), Stream.of(argument)));
+    }
+
+    /** The same with {@code NAME=VALUE} in its environment. */
+    Contender withVariable(String assignment) {
+        return with(Stream.concat(Stream.of("env", assignment), command.stream()));
+    }
+
+    private Contender with(Stream<String> words) {
+        return new Contender(system, slow, words.toList(), output, servers);
     }
 }

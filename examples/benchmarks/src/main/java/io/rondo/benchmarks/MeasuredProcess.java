@@ -23,7 +23,7 @@ final class MeasuredProcess {
     private static final String FIGURE = "figure ";
     private static final double TICKS_A_SECOND = 100;
 
-    private final Process process;
+    private final List<ProcessHandle> servers;
     private final Path disk;
     private final long freeBefore;
     /**
@@ -33,14 +33,17 @@ final class MeasuredProcess {
     private final Set<Long> seen = new HashSet<>();
 
     private final Map<Long, Double> cpu = new HashMap<>();
+    private final double cpuBefore;
     private long peak;
     private long leastFree;
 
-    private MeasuredProcess(Process process, Path disk, long freeBefore) {
-        this.process = process;
+    private MeasuredProcess(List<ProcessHandle> servers, Path disk, long freeBefore) {
+        this.servers = servers;
         this.disk = disk;
         this.freeBefore = freeBefore;
         this.leastFree = freeBefore;
+        servers.forEach(server -> sample(server.pid()));
+        this.cpuBefore = cpuSeconds();
     }
 
     /**
@@ -48,18 +51,24 @@ final class MeasuredProcess {
      * figure N NAME} are further results. Throws IllegalStateException, with the path of the log, if the command fails.
      */
     static Measurement run(List<String> command, Path disk, Path log) throws IOException, InterruptedException {
+        return run(command, List.of(), disk, log);
+    }
+
+    /** @param servers running processes that work for the command, and are measured with it */
+    static Measurement run(List<String> command, List<ProcessHandle> servers, Path disk, Path log)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(disk.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        long free = disk.toFile().getUsableSpace();
+        MeasuredProcess measured =
+                new MeasuredProcess(servers, disk, disk.toFile().getUsableSpace());
         long start = System.nanoTime();
         Process process = builder.start();
         Thread hook = new Thread(() -> end(process));
         Runtime.getRuntime().addShutdownHook(hook);
-        MeasuredProcess measured = new MeasuredProcess(process, disk, free);
         while (!process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
-            measured.sample();
+            measured.sample(process);
         }
         Runtime.getRuntime().removeShutdownHook(hook);
         double wall = (System.nanoTime() - start) / 1e9;
@@ -96,8 +105,9 @@ final class MeasuredProcess {
         process.destroy();
     }
 
-    private void sample() {
-        try (Stream<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())) {
+    private void sample(Process process) {
+        try (Stream<ProcessHandle> all =
+                Stream.concat(Stream.concat(servers.stream(), Stream.of(process.toHandle())), process.descendants())) {
             peak = Math.max(peak, all.mapToLong(handle -> sample(handle.pid())).sum());
         }
         leastFree = Math.min(leastFree, disk.toFile().getUsableSpace());
@@ -121,12 +131,11 @@ final class MeasuredProcess {
         }
     }
 
+    private double cpuSeconds() {
+        return cpu.values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+
     private Measurement result(double wall, Map<String, Double> figures) {
-        return new Measurement(
-                wall,
-                cpu.values().stream().mapToDouble(Double::doubleValue).sum(),
-                peak,
-                freeBefore - leastFree,
-                figures);
+        return new Measurement(wall, cpuSeconds() - cpuBefore, peak, freeBefore - leastFree, 0, figures);
     }
 }

@@ -46,7 +46,12 @@ record ResultDigest(long lines, long sum, boolean ordered) {
         return new ResultDigest(lines.count, lines.sum, true);
     }
 
-    private static List<Path> parts(Path output) throws IOException {
+    /** See {@link Comparison#summarize}. */
+    List<String> summary() {
+        return ordered && lines > 0 ? List.of(lines + " lines with the hash " + sum) : List.of();
+    }
+
+    static List<Path> parts(Path output) throws IOException {
         if (!Files.isDirectory(output)) {
             return List.of(output);
         }

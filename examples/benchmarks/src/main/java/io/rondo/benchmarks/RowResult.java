@@ -45,6 +45,7 @@ record RowResult(BenchmarkRow row, Map<String, List<Measurement>> runs, boolean 
                 .with("cpuSeconds", run.cpuSeconds())
                 .with("peakBytes", run.peakBytes())
                 .with("scratchBytes", run.scratchBytes())
+                .with("outputBytes", run.outputBytes())
                 .with("figures", run.figures()))));
         return new JsonObject().with("row", row.name()).with("same", same).with("runs", all);
     }

@@ -3,7 +3,6 @@ package io.rondo.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,49 +13,73 @@ final class RowRunner {
     private final Path directory;
     private final int runs;
     private final int peerRuns;
+    private final KeptRuns kept;
 
     /**
      * @param directory for results and for the commands' working files; its disk is measured
      * @param peerRuns number of runs of slow contenders
      */
-    RowRunner(Path directory, int runs, int peerRuns) {
+    RowRunner(Path directory, int runs, int peerRuns, KeptRuns kept) {
         this.directory = directory;
         this.runs = runs;
         this.peerRuns = peerRuns;
+        this.kept = kept;
     }
 
-    RowResult run(BenchmarkRow row) throws IOException, InterruptedException {
-        Map<String, List<Measurement>> measured = new LinkedHashMap<>();
-        row.contenders().forEach(contender -> measured.put(contender.system(), new ArrayList<>()));
-        ResultDigest expected = null;
-        boolean same = true;
+    /** Makes the runs that are not kept already. */
+    void run(BenchmarkRow row) throws IOException, InterruptedException {
         for (int run = 0; run < runs; run++) {
             for (Contender contender : row.contenders()) {
-                if (contender.slow() && run >= peerRuns) {
-                    continue;
-                }
-                remove(contender.output());
-                Path log = directory.resolve(
-                        "log-" + row.name() + "-" + contender.system().replaceAll("\\W+", "-"));
-                try {
-                    Measurement one = MeasuredProcess.run(contender.command(), directory, log);
-                    measured.get(contender.system()).add(one);
-                    System.err.printf("%s, %s: %.2f s%n", row.name(), contender.system(), one.wallSeconds());
-                    ResultDigest result = row.rounded()
-                            ? ResultDigest.rounded(contender.output())
-                            : ResultDigest.of(contender.output(), row.ordered());
-                    expected = expected == null ? result : expected;
-                    boolean right = result.equals(expected) && result.ordered() && result.lines() > 0;
-                    if (!right) {
-                        System.err.println("  the result differs: " + result + ", not " + expected);
-                    }
-                    same &= right;
-                } finally {
-                    remove(contender.output());
+                boolean wanted = !contender.slow() || run < peerRuns;
+                if (wanted && kept.of(row, contender.system()).size() <= run) {
+                    kept.add(row, contender.system(), runOnce(row, contender));
                 }
             }
         }
+    }
+
+    /** The kept runs of the row. Systems without any are left out. */
+    RowResult result(BenchmarkRow row) throws IOException {
+        Map<String, List<Measurement>> measured = new LinkedHashMap<>();
+        boolean same = true;
+        for (Contender contender : row.contenders()) {
+            List<KeptRuns.Run> all = kept.of(row, contender.system());
+            if (!all.isEmpty()) {
+                measured.put(
+                        contender.system(),
+                        all.stream().map(KeptRuns.Run::measurement).toList());
+                same &= all.stream().allMatch(KeptRuns.Run::right);
+            }
+        }
         return new RowResult(row, measured, same);
+    }
+
+    private KeptRuns.Run runOnce(BenchmarkRow row, Contender contender) throws IOException, InterruptedException {
+        String name = row.name() + "-" + contender.system().replaceAll("\\W+", "-");
+        remove(contender.output());
+        try {
+            Measurement one = MeasuredProcess.run(
+                    contender.command(), contender.servers(), directory, directory.resolve("log-" + name));
+            System.err.printf("%s, %s: %.2f s%n", row.name(), contender.system(), one.wallSeconds());
+            List<String> summary = row.comparison().summarize(contender.output());
+            boolean right = !summary.isEmpty() && row.comparison().same(kept.expected(row, summary), summary);
+            if (!right) {
+                Path found = Files.write(directory.resolve("differing-" + name), summary);
+                System.err.println(
+                        summary.isEmpty()
+                                ? "  the result is empty or out of order"
+                                : "  the result differs from the row's first; see " + found);
+            }
+            return new KeptRuns.Run(one.withOutputBytes(size(contender.output())), right);
+        } finally {
+            remove(contender.output());
+        }
+    }
+
+    private static long size(Path output) throws IOException {
+        return ResultDigest.parts(output).stream()
+                .mapToLong(part -> part.toFile().length())
+                .sum();
     }
 
     /** Deletes a file or a directory tree, if it exists. */

@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 
 /** Creates the command of each system for a program and its inputs. */
 final class SystemCommands {
+    static final String SPARK_SQL = "Spark SQL 4.2.0";
+
+    private static final String PEER_HEAP = "-Xmx2g";
+
     /** Packages that Spark needs to access since Java 17, besides java.lang; see its JavaModuleOptions. */
     private static final List<String> OPENED = List.of(
             "java.lang.invoke",
@@ -45,10 +49,34 @@ final class SystemCommands {
 
     /** An example program with default settings. */
     Contender rondo(String system, String program, Path... inputs) {
+        return rondo(system, program, Stream.of(inputs).map(Path::toString).toList());
+    }
+
+    /** @param arguments those before the output */
+    Contender rondo(String system, String program, List<String> arguments) {
         Path output = output(system);
-        List<String> first =
-                List.of(root.resolve("bin/submit").toString(), "--quiet", "-D", "rondo.cluster=", "examples", program);
-        return new Contender(system, false, words(first, List.of(inputs), output), output);
+        List<String> command = submit("-D", "rondo.cluster=", program, arguments, output.toString());
+        return new Contender(system, false, command, output);
+    }
+
+    /** An example program on a cluster that consists of this process's children and sees the files of this machine. */
+    Contender rondoClient(String system, String cluster, String program, List<String> arguments) {
+        Path output = output(system);
+        List<String> command = submit("--cluster", cluster, program, arguments, "file:" + output);
+        return new Contender(
+                system,
+                false,
+                command,
+                output,
+                ProcessHandle.current().descendants().toList());
+    }
+
+    private List<String> submit(String option, String value, String program, List<String> arguments, String output) {
+        List<String> command = new ArrayList<>(
+                List.of(root.resolve("bin/submit").toString(), "--quiet", option, value, "examples", program));
+        command.addAll(arguments);
+        command.add(output);
+        return command;
     }
 
     /** A program of this module, with default settings. */
@@ -127,11 +155,31 @@ final class SystemCommands {
     Contender spark(String program, Path... inputs) {
         String system = "Spark 4.2.0 local[2]";
         Path output = output(system);
-        List<String> first = new ArrayList<>(java("spark"));
-        OPENED.forEach(name -> first.add(1, "--add-opens=java.base/" + name + "=ALL-UNNAMED"));
+        List<String> first = sparkJava();
         first.add("io.rondo.peers.SparkJobs");
         first.add(program);
         return new Contender(system, true, words(first, List.of(inputs), output), output);
+    }
+
+    /** A query on the files TABLE.parquet of a directory. */
+    Contender sparkSql(String query, Path files, List<String> tables) {
+        Path output = output(SPARK_SQL);
+        List<String> command = sparkJava();
+        command.set(command.indexOf(PEER_HEAP), "-XX:MaxRAMPercentage=33");
+        command.addAll(List.of(
+                "-XX:+UseParallelGC",
+                "io.rondo.peers.SparkQuery",
+                query,
+                files.toString(),
+                String.join(",", tables),
+                output.toString()));
+        return new Contender(SPARK_SQL, true, command, output);
+    }
+
+    private List<String> sparkJava() {
+        List<String> command = new ArrayList<>(java("spark"));
+        OPENED.forEach(name -> command.add(1, "--add-opens=java.base/" + name + "=ALL-UNNAMED"));
+        return command;
     }
 
     Contender hadoop(String how, String program, Path input) {
@@ -146,7 +194,7 @@ final class SystemCommands {
     private List<String> java(String peer) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx2g",
+                PEER_HEAP,
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",

@@ -46,6 +46,9 @@ class BenchmarkOptionsTest {
         assertTrue(refusal("--scale", "NaN").contains("--scale is NaN"));
         assertTrue(refusal("--text", "/no/such/text").contains("/no/such/text"));
         assertTrue(refusal("sort", "sorted").contains("no row sorted"));
+        assertTrue(refusal("--queries", "1,23").contains("--queries is 1,23"));
+        assertTrue(refusal("--queries", "1,").contains("--queries is 1,"));
+        assertTrue(refusal("--baseline", "/no/such/checkout").contains("/no/such/checkout"));
         assertTrue(refusal("--fast").contains("--fast"));
     }
 
@@ -56,6 +59,8 @@ class BenchmarkOptionsTest {
         BenchmarkRow row = new BenchmarkRow("row", "Work.", false, List.of(rondo, other));
         BenchmarkOptions one = BenchmarkOptions.of(new String[] {"--only", "Ron"}, ROOT);
         assertEquals(List.of(rondo), one.select(row).contenders());
+        BenchmarkOptions both = BenchmarkOptions.of(new String[] {"--only", "Oth", "--only", "Ron"}, ROOT);
+        assertEquals(row.contenders(), both.select(row).contenders());
         BenchmarkOptions none = BenchmarkOptions.of(new String[] {"--only", "Nobody"}, ROOT);
         String message = assertThrows(IllegalArgumentException.class, () -> none.select(row))
                 .getMessage();

@@ -47,7 +47,7 @@ class BenchmarkReportTest {
     }
 
     private static Measurement run(double seconds) {
-        return new Measurement(seconds, 3, 5_000_000, 6_000_000_000L, Map.of());
+        return new Measurement(seconds, 3, 5_000_000, 6_000_000_000L, 0, Map.of());
     }
 
     @Test

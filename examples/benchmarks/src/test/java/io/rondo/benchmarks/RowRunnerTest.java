@@ -28,7 +28,30 @@ class RowRunnerTest {
     }
 
     private RowResult compare(boolean ordered, Contender... contenders) throws IOException, InterruptedException {
-        return new RowRunner(directory, 2, 1).run(new BenchmarkRow("row", "Work.", ordered, List.of(contenders)));
+        return run(false, new BenchmarkRow("row", "Work.", ordered, List.of(contenders)));
+    }
+
+    private RowResult run(boolean resume, BenchmarkRow row) throws IOException, InterruptedException {
+        RowRunner runner = new RowRunner(directory, 2, 1, new KeptRuns(directory.resolve("runs"), resume));
+        runner.run(row);
+        return runner.result(row);
+    }
+
+    @Test
+    void aResumedRowMakesOnlyTheMissingRunsAndComparesThemWithTheKeptResult() throws Exception {
+        Contender first = shell("first", "echo a >OUT; echo >>OUT.starts; echo 'figure 3 stat, 1/s'");
+        assertThrows(IllegalStateException.class, () -> compare(false, first, shell("slow", "exit 1")));
+
+        Contender wrong = shell("slow", "echo b >OUT");
+        RowResult result = run(true, new BenchmarkRow("row", "Work.", false, List.of(wrong, first)));
+
+        assertEquals(2, Files.readAllLines(directory.resolve("first.starts")).size());
+        assertEquals(2, result.runs().get("first").size());
+        assertEquals(3, result.median("first", run -> run.figures().get("stat, 1/s")));
+        assertEquals(2, result.median("first", Measurement::outputBytes));
+        assertFalse(result.same());
+        assertFalse(run(true, new BenchmarkRow("row", "Work.", false, List.of(wrong)))
+                .same());
     }
 
     @Test
