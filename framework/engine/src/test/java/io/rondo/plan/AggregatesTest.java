@@ -252,17 +252,17 @@ class AggregatesTest {
 
     @Test
     void aMutableStateIsTheAggregatesOwn() throws Exception {
-        long[] reused = new long[1];
+        byte[] reused = new byte[1];
         Aggregate<Long, Long> total = fold(
                 n -> {
-                    reused[0] = n;
+                    reused[0] = n.byteValue();
                     return reused;
                 },
                 (left, right) -> {
-                    reused[0] = left[0] + right[0];
+                    reused[0] = (byte) (left[0] + right[0]);
                     return reused;
                 },
-                state -> state[0]);
+                state -> (long) state[0]);
         assertEquals("0:20;1:25", run(10, numbers -> numbers.groupBy(n -> n % 2).aggregate(total)));
     }
 

@@ -43,14 +43,13 @@ public record Aggregation(
 
     /** Counts values. */
     public static Aggregation count() {
-        Statistic count = Statistic.count(Statistic.SAME);
+        
         Function1<Object, Object> one = value -> 1L;
         return new Aggregation(
                 one,
-                count.merge(),
-                count.states(),
+                (left, right) -> (Long) left + (Long) right, Codecs.value(DataType.of(Long.class)),
                 AS_IT_IS,
-                Optional.of(new Columnar(List.of(count.part(one)), states -> states[0], Optional.empty())),
+                Optional.of(new Columnar(List.of(Statistic.count().part(one)), states -> ((Statistic.Count) states[0]).values(), Optional.empty())),
                 Optional.of(List.of()));
     }
 

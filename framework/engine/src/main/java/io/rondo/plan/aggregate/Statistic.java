@@ -44,8 +44,7 @@ record Statistic(
         Function1<?, ?> of = aggregate.of();
         List<Object> arguments = aggregate.arguments();
         return switch (aggregate.kind()) {
-            case COUNT -> count(SAME);
-            case COUNT_OF -> count(any -> 1L);
+            case COUNT, COUNT_OF -> count();
             case MIN -> min(ResultTypes.of(of, "min"));
             case MAX -> max(ResultTypes.of(of, "max"));
             case SUM -> Sums.of(ResultTypes.of(of, "sum").type());
@@ -80,14 +79,17 @@ record Statistic(
         return new Columnar.Part(of, start, merge, immutableState.orElseThrow(), this::result, type);
     }
 
-    /** @param start says for how many a value counts */
-    static Statistic count(Function1<Object, Object> start) {
+    /** Unlike a Long, which may come from a cache, the JIT compiler can keep it in a register. */
+    record Count(long values) {}
+
+    static Statistic count() {
+        DataType state = DataType.of(Count.class);
         return new Statistic(
-                start,
-                (left, right) -> (Long) left + (Long) right,
-                Codecs.value(LONG),
-                Optional.of(LONG),
-                SAME,
+                any -> new Count(1),
+                (left, right) -> new Count(((Count) left).values + ((Count) right).values),
+                Codecs.value(state),
+                Optional.of(state),
+                count -> ((Count) count).values,
                 0L,
                 LONG);
     }

@@ -44,19 +44,25 @@ public abstract class FoldLoop {
             for (int i = 0; i < count; i++) {
                 int row = rows[i];
                 cursor.row = row;
-                Object value = of.apply(values.get(row));
-                if (value == null) {
+                int group = groups[i];
+                if (states.isNull(group)) {
+                    begin(row, group);
                     continue;
                 }
-                Object state = start.apply(value);
-                int group = groups[i];
-                // Each branch stores by itself: the compiler allocates an object that may come from either.
-                if (states.isNull(group)) {
-                    merged.set(group, state);
-                } else {
+                Object value = of.apply(values.get(row));
+                if (value != null) {
+                    Object state = start.apply(value);
                     Object both = merge.combine(states.get(group), state);
                     merged.set(group, Objects.requireNonNull(both, "a fold has returned null"));
                 }
+            }
+        }
+
+        /** It makes its own objects. Where it is rare it is not inlined, and any that it was given would be allocated. */
+        void begin(int row, int group) throws Exception {
+            Object value = of.apply(values.get(row));
+            if (value != null) {
+                merged.set(group, start.apply(value));
             }
         }
     }

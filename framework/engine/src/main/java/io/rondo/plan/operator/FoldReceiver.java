@@ -33,7 +33,7 @@ final class FoldReceiver extends ChunkReceiver {
     FoldReceiver(Layouts.Fold fold, long maxBytes, BatchHost host, BatchSink next) {
         super(host);
         this.keys = fold.keys();
-        this.table = new FoldTable(keys, fold.columnar(), null);
+        this.table = FoldTable.ofStates(keys, fold.columnar());
         this.states = table.shapes().subList(1, table.shapes().size());
         this.maxBytes = maxBytes;
         this.next = next;

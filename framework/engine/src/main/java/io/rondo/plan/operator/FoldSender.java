@@ -8,6 +8,8 @@ import io.rondo.plan.loop.Shape;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.table.FoldTable;
+import io.rondo.plan.batch.Column;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,7 +32,10 @@ final class FoldSender implements BatchSink {
     private static final int UNSEARCHED_TABLES = 15;
 
     private final Layouts.Fold fold;
-    private final List<Shape> values;
+    private final List<Argument> arguments;
+
+/** For each part, the shape of the column that its function returns; null if it must be called. */
+private final List<Shape> columns;
     private final FoldTable table;
     private final BatchHost host;
     private final long maxBytes;
@@ -54,10 +59,16 @@ final class FoldSender implements BatchSink {
      */
     FoldSender(Layouts.Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
         this.fold = fold;
-        this.values = fold.columnar().parts().stream()
-                .map(part -> NarrowSteps.readBy(part.of(), fold.values()))
-                .toList();
-        this.table = new FoldTable(fold.keys(), fold.columnar(), values);
+        this.arguments = fold.columnar().parts().stream().map(part -> Argument.of(part.of(), fold.values())).toList();
+        this.columns = arguments.stream().map(Argument::resultsAsColumn).toList();
+        List<FoldTable.Input> inputs = new ArrayList<>();
+        for (Columnar.Part part : fold.columnar().parts()) {
+            Shape column = columns.get(inputs.size());
+            inputs.add(column == null
+                    ? new FoldTable.Input(arguments.get(inputs.size()).shape(), part.of(), part.start())
+                    : new FoldTable.Input(column, FoldTable.SAME, part.start()));
+        }
+        this.table = new FoldTable(fold.keys(), fold.columnar(), inputs);
         this.host = host;
         this.maxBytes = maxBytes;
         this.shuffle = shuffle;
@@ -72,8 +83,10 @@ final class FoldSender implements BatchSink {
     @Override
     public void accept(Batch batch) throws Exception {
         table.group(batch.keys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
-        for (int part = 0; part < values.size(); part++) {
-            table.merge(part, batch.values(values.get(part)), batch.rows(), batch.count(), batch.enter(host.cursor()));
+        for (int part = 0; part < arguments.size(); part++) {
+            Argument argument = arguments.get(part);
+            Column[] values = columns.get(part) == null ? batch.values(argument.shape()) : argument.results(batch, host.cursor());
+            table.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
         }
         offered += batch.count();
         rows += batch.count();

@@ -27,13 +27,8 @@ record NarrowSteps(Cursor cursor) {
         }
     }
 
-    /** Only the components that a function of one parameter reads, so that the others are decoded for fewer rows. */
-    static Shape readBy(Function1<Object, Object> function, Shape values) {
-        return values.isRecord() ? values.with(NeededComponents.readBy(function, 0, values.type())) : values;
-    }
-
     BatchSink filter(Function1<Object, Object> test, Shape values, BatchSink next) {
-        Shape read = readBy(test, values);
+        Shape read = Argument.of(test, values).shape();
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter);
         int[] kept = new int[Column.BATCH_ROWS];
@@ -47,11 +42,18 @@ record NarrowSteps(Cursor cursor) {
     }
 
     BatchSink keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchSink next) {
-        Results results = Results.of(keys);
-        BatchSink apply = apply(function, readBy(function, values), results);
+        Argument argument = Argument.of(function, values);
+        // Only a setter gives all NaNs the same bits, as keys need them.
+        boolean asIs = argument.resultsAsColumn() == keys && keys.type() != Double.class && keys.type() != Float.class;
+        Results results = asIs ? null : Results.of(keys);
+        BatchSink apply = asIs ? null : apply(function, argument.shape(), results);
         return batch -> {
-            apply.accept(batch);
-            next.accept(batch.withKeys(results.columns));
+            if (asIs) {
+                next.accept(batch.withKeys(argument.results(batch, cursor)));
+            } else {
+                apply.accept(batch);
+                next.accept(batch.withKeys(results.columns));
+            }
         };
     }
 

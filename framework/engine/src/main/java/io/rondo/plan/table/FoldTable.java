@@ -17,7 +17,7 @@ import java.util.List;
  * of each row, and then each part merges all rows in a loop of its own. For one thread.
  */
 public final class FoldTable {
-    private static final Function1<Object, Object> SAME = state -> state;
+    public static final Function1<Object, Object> SAME = state -> state;
 
     private final KeyTable keys;
     private final List<Part> parts = new ArrayList<>();
@@ -36,18 +36,24 @@ public final class FoldTable {
     private record Part(
             Shape shape, Column[] states, RowGetter values, RowGetter getter, RowSetter setter, FoldLoop loop) {}
 
-    /** @param values what each part's function is given; null if the table is given the states of other tables */
-    public FoldTable(Shape keyShape, Columnar fold, List<Shape> values) {
+    /** The values that a part is given, and how a state is made of one; see {@link Columnar.Part}. */
+    public record Input(Shape values, Function1<Object, Object> of, Function1<Object, Object> start) {}
+
+    /** A table that is given the states of other tables. */
+    public static FoldTable ofStates(Shape keyShape, Columnar fold) {
+        return new FoldTable(keyShape, fold, fold.parts().stream().map(part -> new Input(Shape.of(part.state().type()), SAME, SAME)).toList());
+    }
+
+    public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
         this.keys = new KeyTable(keyShape, Column.BATCH_ROWS);
         shapes.add(keyShape);
         for (Columnar.Part part : fold.parts()) {
             Shape shape = Shape.of(part.state().type());
-            RowGetter in = (values == null ? shape : values.get(parts.size())).getter();
+            Input input = inputs.get(parts.size());
+RowGetter in = input.values.getter();
             RowGetter getter = shape.getter();
             RowSetter setter = shape.setter();
-            FoldLoop loop = values == null
-                    ? FoldLoop.of(SAME, SAME, part.merge(), in, getter, setter)
-                    : FoldLoop.of(part.of(), part.start(), part.merge(), in, getter, setter);
+            FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, setter);
             Column[] states = shape.allocate(0);
             if (shape.isRecord()) {
                 states[states.length - 1] = Column.ofNumbers(0);

@@ -101,7 +101,7 @@ record FunctionUse(BitSet read, boolean returned) {
     }
 
     /** Null if the function is no serializable lambda or method reference. */
-    private static SerializedLambda lambda(Object function) {
+    static SerializedLambda lambda(Object function) {
         if (!function.getClass().isHidden()) {
             return null;
         }
