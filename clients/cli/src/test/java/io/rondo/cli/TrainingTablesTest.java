@@ -19,6 +19,8 @@ class TrainingTablesTest {
         List<String> rows = Files.readAllLines(directory.resolve("answer/part-r-00000.csv"));
         assertEquals(
                 List.of("name,amount", "name1,103.5", "name0,92.0"),
-                rows.stream().map(row -> row.replaceFirst("^([^,]*,[^,]*),.*", "$1")).toList());
+                rows.stream()
+                        .map(row -> row.replaceFirst("^([^,]*,[^,]*),.*", "$1"))
+                        .toList());
     }
 }

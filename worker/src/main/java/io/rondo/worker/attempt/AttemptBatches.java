@@ -33,10 +33,12 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-    public void failed() { attempt.position().keepCursor(); }
+    public void failed() {
+        attempt.position().keepCursor();
+    }
 
-@Override
-public void progress() {
+    @Override
+    public void progress() {
         attempt.checkCancelled();
     }
 

@@ -15,9 +15,9 @@ final class ClassArchive {
     static List<String> flags() {
         String archive = System.getenv("RONDO_CLASS_ARCHIVE");
         return archive != null && Files.isRegularFile(Path.of(archive)) ? flags(archive) : List.of();
-}
+    }
 
-static List<String> flags(String archive) {
+    static List<String> flags(String archive) {
         return archive.endsWith(".aot")
                 ? List.of(
                         "-XX:AOTCache=" + archive,

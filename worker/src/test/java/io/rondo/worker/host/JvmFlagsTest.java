@@ -28,7 +28,8 @@ class JvmFlagsTest {
     @Test
     void theScriptUsesBothKindsOfArchiveInTheSameWay() throws IOException, InterruptedException {
         for (String archive : List.of("classes.jsa", "classes.aot")) {
-            assertEquals(ClassArchive.flags(archive), words("flags=() archive=" + archive + "; archive_flags", "flags"));
+            assertEquals(
+                    ClassArchive.flags(archive), words("flags=() archive=" + archive + "; archive_flags", "flags"));
         }
     }
 

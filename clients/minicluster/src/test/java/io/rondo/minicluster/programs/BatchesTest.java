@@ -112,11 +112,18 @@ class BatchesTest {
             AtomicInteger waiting = new AtomicInteger();
             return switch (kind) {
                 case "counts" -> sales.groupBy(Sale::shop).count();
-                case "counts of counts" -> sales.groupBy(Sale::shop).count().groupBy(count -> count).count();
-                case "offsets" -> sales.map(Forgiving.class).filter(sale -> sale.id % 1000 == 0).map(Offsets.class);
+                case "counts of counts" ->
+                    sales.groupBy(Sale::shop).count().groupBy(count -> count).count();
+                case "offsets" ->
+                    sales.map(Forgiving.class)
+                            .filter(sale -> sale.id % 1000 == 0)
+                            .map(Offsets.class);
                 case "failing row" -> sales.map(Forgiving.class).map(sale -> 1 / (sale.id - 1500));
                 case "failing group" ->
-                    sales.groupBy(Sale::shop).count().mapWithKey((shop, count) -> count / (shop - 21)).distinct();
+                    sales.groupBy(Sale::shop)
+                            .count()
+                            .mapWithKey((shop, count) -> count / (shop - 21))
+                            .distinct();
                 case "large" ->
                     sales.filter(sale -> sale.id <= 100)
                             .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
@@ -136,7 +143,10 @@ class BatchesTest {
     @Test
     void countersCountRecordsAndNotChunks(MiniCluster cluster) throws Exception {
         Map<String, Long> batches = cluster.run(job("counts of counts")).counters();
-        Map<String, Long> singles = cluster.run(job("counts of counts").setting("rondo.batch-threshold", "1g").overwriting()).counters();
+        Map<String, Long> singles = cluster.run(job("counts of counts")
+                        .setting("rondo.batch-threshold", "1g")
+                        .overwriting())
+                .counters();
         assertEquals(ROWS + 50, batches.get("rondo.map-output-records"));
         singles.forEach((name, count) -> {
             if (name.endsWith("-records") || name.endsWith("-groups") || name.equals("rondo.map-input-bytes")) {

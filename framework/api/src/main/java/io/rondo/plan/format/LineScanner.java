@@ -88,9 +88,7 @@ final class LineScanner {
 
     /** Finds the compression of a file by its first bytes, before the first line is read. */
     Optional<Decompression> compression(String uri) throws IOException {
-        while (!atEnd && filled < Math.min(Compressions.HEAD_BYTES, buffer.length)) {
-            read(buffer.length - filled);
-        }
+        read(buffer.length - filled);
         return Compressions.ofHead(uri, buffer, filled);
     }
 
@@ -177,19 +175,22 @@ final class LineScanner {
         return moved;
     }
 
-    /** Appends bytes to the buffer. Returns false at the end of the file. */
-    private boolean read(int most) throws IOException {
-        int read = file.read(bufferAt + filled, buffer, filled, most);
+    /**
+     * Appends so many bytes to the buffer, or all that are left. Returns false if there were none. Batches of lines end
+     * where the buffer does, and must not depend on how many bytes a file gives at once.
+     */
+    private boolean read(int count) throws IOException {
+        int before = filled;
+        while (!atEnd && filled < before + count) {
+            int read = file.read(bufferAt + filled, buffer, filled, before + count - filled);
+            atEnd = read < 0;
+            filled += Math.max(0, read);
+        }
         if (compressed != null) {
             sliceEnd = compressed.end();
         }
-        if (read < 0) {
-            atEnd = true;
-            return false;
-        }
-        ascii = ascii && ByteScan.isAscii(buffer, filled, filled + read);
-        filled += read;
-        return true;
+        ascii = ascii && ByteScan.isAscii(buffer, before, filled);
+        return filled > before;
     }
 
     /** Decodes a part of {@link #bytes}. */

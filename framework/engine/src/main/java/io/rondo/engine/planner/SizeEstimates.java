@@ -27,7 +27,7 @@ public final class SizeEstimates {
     private static final int MERGE_WIDTH = 64;
 
     private static final double LEFT_BY_FILTER = 0.2;
-private static final double LEFT_BY_FOLD = 0.1;
+    private static final double LEFT_BY_FOLD = 0.1;
 
     private SizeEstimates() {}
 
@@ -46,17 +46,19 @@ private static final double LEFT_BY_FOLD = 0.1;
             long batchThreshold) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
-List<Estimate> estimates = new ArrayList<>();
+        List<Estimate> estimates = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
         for (Step step : plan.steps()) {
             BitSet above = new BitSet();
-            
+
             if (step.action() instanceof Action.Read read) {
                 above.set(read.input());
-                estimates.add(new Estimate((double) inputBytes[read.input()], 1)); } else { estimates.add(estimate(step, estimates)); }
+                estimates.add(new Estimate((double) inputBytes[read.input()], 1));
+            } else {
+                estimates.add(estimate(step, estimates));
+            }
             for (int input : step.inputs()) {
                 above.or(inputs.get(input));
-                
             }
             inputs.add(above);
             int partitions = reducers.orFor(
@@ -99,7 +101,8 @@ List<Estimate> estimates = new ArrayList<>();
         } else if (step.action() instanceof Action.Join join && join.type() == JoinType.INNER) {
             Estimate second = inputs.get(1);
             return new Estimate(first.bytes * second.share + second.bytes * first.share, first.share * second.share);
-        } else if (step.action() instanceof Action.Gather gather && gather.format().fold().isPresent()) {
+        } else if (step.action() instanceof Action.Gather gather
+                && gather.format().fold().isPresent()) {
             return new Estimate(first.bytes * LEFT_BY_FOLD, first.share);
         }
         Estimate all = new Estimate(inputs.stream().mapToDouble(Estimate::bytes).sum(), first.share);

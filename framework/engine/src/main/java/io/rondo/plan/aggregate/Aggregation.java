@@ -43,13 +43,17 @@ public record Aggregation(
 
     /** Counts values. */
     public static Aggregation count() {
-        
+
         Function1<Object, Object> one = value -> 1L;
         return new Aggregation(
                 one,
-                (left, right) -> (Long) left + (Long) right, Codecs.value(DataType.of(Long.class)),
+                (left, right) -> (Long) left + (Long) right,
+                Codecs.value(DataType.of(Long.class)),
                 AS_IT_IS,
-                Optional.of(new Columnar(List.of(Statistic.count().part(one)), states -> ((Statistic.Count) states[0]).values(), Optional.empty())),
+                Optional.of(new Columnar(
+                        List.of(Statistic.count().part(one)),
+                        states -> ((Statistic.Count) states[0]).values(),
+                        Optional.empty())),
                 Optional.of(List.of()));
     }
 

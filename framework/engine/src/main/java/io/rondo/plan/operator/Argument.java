@@ -3,10 +3,10 @@ package io.rondo.plan.operator;
 import io.rondo.api.Function1;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.loop.Shape;
 import io.rondo.plan.usage.Accessors;
 import io.rondo.plan.usage.NeededComponents;
-import io.rondo.plan.loop.Cursor;
 import java.util.OptionalInt;
 
 /**
@@ -18,7 +18,8 @@ import java.util.OptionalInt;
 record Argument(Function1<Object, Object> function, Shape shape, OptionalInt component) {
     static Argument of(Function1<Object, Object> function, Shape values) {
         return values.isRecord()
-                ? new Argument(function,
+                ? new Argument(
+                        function,
                         values.with(NeededComponents.readBy(function, 0, values.type())),
                         Accessors.componentOf(function, values.type()))
                 : new Argument(function, values, OptionalInt.empty());
@@ -29,16 +30,20 @@ record Argument(Function1<Object, Object> function, Shape shape, OptionalInt com
         if (component.isEmpty()) {
             return null;
         }
-        Shape results = Shape.of(DataType.of(shape.columns().get(component.getAsInt())).type());
+        Shape results =
+                Shape.of(DataType.of(shape.columns().get(component.getAsInt())).type());
         return results.isRecord() || results.width() == 0 ? null : results;
     }
 
     /** That column. The function is called only for a value that is null, to fail as it would. */
-Column[] results(Batch batch, Cursor cursor) throws Exception {
+    Column[] results(Batch batch, Cursor cursor) throws Exception {
         Column[] columns = batch.values(shape);
         Column nulls = shape.nullsAmong(columns);
         for (int i = 0; nulls != null && i < batch.count(); i++) {
-            if (shape.isNull(nulls, batch.rows()[i])) { batch.enter(cursor).row = batch.rows()[i]; function.apply(null); }
+            if (shape.isNull(nulls, batch.rows()[i])) {
+                batch.enter(cursor).row = batch.rows()[i];
+                function.apply(null);
+            }
         }
         return new Column[] {columns[component.getAsInt()]};
     }

@@ -18,9 +18,9 @@ public interface BatchHost {
     Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
-void failed();
+    void failed();
 
-/** Throws if the attempt was cancelled. */
+    /** Throws if the attempt was cancelled. */
     void progress();
 
     /** An existing directory for temporary files. */

@@ -16,7 +16,6 @@ import io.rondo.plan.stage.Operator;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
-import io.rondo.plan.table.JoinTable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,6 +60,9 @@ public final class BatchPipeline implements Closeable {
     private static final int SENDER_TABLE = 2;
     private static final int RECEIVER_TABLE = 4;
 
+    /** Sorted records are measured as bytes. As objects they may take this part of the limit for broadcasts. */
+    private static final int SHARE_OF_UNMEASURED_TABLE = 4;
+
     private final StageGraph graph;
     private final Stage stage;
     private final Layouts layouts;
@@ -75,6 +77,9 @@ public final class BatchPipeline implements Closeable {
 
     /** By the shuffles' ids. */
     private final Map<Integer, JoinSender> senders = new HashMap<>();
+
+    /** The host keeps a shared table only while some task does. */
+    private final List<BroadcastSide> sides = new ArrayList<>();
 
     private ChunkReceiver receiver;
 
@@ -315,10 +320,15 @@ public final class BatchPipeline implements Closeable {
         if (layout == null) {
             return null;
         }
+        long maxBytes = graph.sizes().broadcastLimit() / SHARE_OF_UNMEASURED_TABLE;
+        BroadcastSide side = host.shared(
+                operator.id(), BroadcastSide.class, () -> BroadcastSide.load(layout.right(), join, maxBytes, host));
+        sides.add(side);
+        if (side.table().isEmpty()) {
+            return null;
+        }
         JoinProbe probe = new JoinProbe(join.join(), layout, host, output(operator));
-        JoinTable table =
-                host.shared(operator.id(), JoinTable.class, () -> BroadcastSide.load(layout.right(), join, host));
-        probe.use(table, join.join().type());
+        probe.use(side.table().get(), join.join().type());
         return probe;
     }
 

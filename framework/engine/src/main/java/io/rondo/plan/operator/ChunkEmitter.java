@@ -26,9 +26,11 @@ final class ChunkEmitter {
         });
     }
 
-    long tableBytes() { return scatter.tableBytes(); }
+    long tableBytes() {
+        return scatter.tableBytes();
+    }
 
-long chunks() {
+    long chunks() {
         return chunks;
     }
 }

@@ -9,7 +9,6 @@ import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.operator.NarrowSteps.Results;
 import io.rondo.plan.stage.Layouts.Layout;
 import io.rondo.plan.table.Schema;
-import java.util.List;
 
 /**
  * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
@@ -34,7 +33,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         this.keys = Results.of(layout.keys());
         this.values = Results.of(layout.values());
         this.next = next;
-        this.pace = new Pace(new Schema(List.of(layout.keys(), layout.values())));
+        this.pace = new Pace(layout.keys(), layout.values());
     }
 
     Emitter<Object, Object> emitter() {
@@ -76,7 +75,8 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
                         this));
             }
         } catch (Throwable e) {
-            failure = e; host.failed();
+            failure = e;
+            host.failed();
             check();
         }
         count = 0;

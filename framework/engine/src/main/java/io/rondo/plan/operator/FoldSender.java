@@ -2,13 +2,13 @@ package io.rondo.plan.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.plan.aggregate.Columnar;
+import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.loop.RowGetter;
 import io.rondo.plan.loop.Shape;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.table.FoldTable;
-import io.rondo.plan.batch.Column;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,8 +34,9 @@ final class FoldSender implements BatchSink {
     private final Layouts.Fold fold;
     private final List<Argument> arguments;
 
-/** For each part, the shape of the column that its function returns; null if it must be called. */
-private final List<Shape> columns;
+    /** For each part, the shape of the column that its function returns; null if it must be called. */
+    private final List<Shape> columns;
+
     private final FoldTable table;
     private final BatchHost host;
     private final long maxBytes;
@@ -59,14 +60,17 @@ private final List<Shape> columns;
      */
     FoldSender(Layouts.Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
         this.fold = fold;
-        this.arguments = fold.columnar().parts().stream().map(part -> Argument.of(part.of(), fold.values())).toList();
+        this.arguments = fold.columnar().parts().stream()
+                .map(part -> Argument.of(part.of(), fold.values()))
+                .toList();
         this.columns = arguments.stream().map(Argument::resultsAsColumn).toList();
         List<FoldTable.Input> inputs = new ArrayList<>();
         for (Columnar.Part part : fold.columnar().parts()) {
             Shape column = columns.get(inputs.size());
-            inputs.add(column == null
-                    ? new FoldTable.Input(arguments.get(inputs.size()).shape(), part.of(), part.start())
-                    : new FoldTable.Input(column, FoldTable.SAME, part.start()));
+            inputs.add(
+                    column == null
+                            ? new FoldTable.Input(arguments.get(inputs.size()).shape(), part.of(), part.start())
+                            : new FoldTable.Input(column, FoldTable.SAME, part.start()));
         }
         this.table = new FoldTable(fold.keys(), fold.columnar(), inputs);
         this.host = host;
@@ -85,7 +89,8 @@ private final List<Shape> columns;
         table.group(batch.keys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
         for (int part = 0; part < arguments.size(); part++) {
             Argument argument = arguments.get(part);
-            Column[] values = columns.get(part) == null ? batch.values(argument.shape()) : argument.results(batch, host.cursor());
+            Column[] values =
+                    columns.get(part) == null ? batch.values(argument.shape()) : argument.results(batch, host.cursor());
             table.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
         }
         offered += batch.count();

@@ -33,6 +33,7 @@ final class JoinProbe implements BatchSink {
     private final int[] numbers = new int[Column.BATCH_ROWS];
     private final int[] unmatched = new int[Column.BATCH_ROWS];
     private final Pairs pairs;
+    private final Pace pace;
     private JoinTable table;
     private JoinType type;
 
@@ -40,6 +41,7 @@ final class JoinProbe implements BatchSink {
         this.join = join;
         this.layout = layout;
         this.host = host;
+        this.pace = new Pace(layout.result().values());
         if (join.type().filters()) {
             left = null;
             right = null;
@@ -56,7 +58,7 @@ final class JoinProbe implements BatchSink {
         withPartner = loop(right);
         alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter()) : null;
         pairs = new Pairs();
-        probe = Pace.of(layout.result().values(), results.columns(), next, paced -> batch -> join(batch, paced));
+        probe = pace.around(results.columns(), next, paced -> batch -> join(batch, paced));
     }
 
     private PairLoop loop(RowGetter partners) {
@@ -169,7 +171,7 @@ final class JoinProbe implements BatchSink {
         private void add(int leftRow, int rightRow, BatchSink next) throws Exception {
             leftRows[count] = leftRow;
             rightRows[count] = rightRow;
-            if (++count == Column.BATCH_ROWS) {
+            if (++count >= pace.rows()) {
                 flush(next);
             }
         }

@@ -29,7 +29,6 @@ final class JoinSender implements BatchSink {
     private long offered;
     private long sent;
     private long waiting;
-    
 
     /** @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind */
     JoinSender(Layout layout, boolean onlyKeys, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
@@ -77,7 +76,7 @@ final class JoinSender implements BatchSink {
     private void flush() throws IOException {
         out.emit(buffer.columns(), buffer.size());
         sent += buffer.size();
-        
+
         waiting = 0;
         buffer.clear();
     }

@@ -14,7 +14,6 @@ import io.rondo.plan.loop.RowGetter;
 import io.rondo.plan.loop.RowSetter;
 import io.rondo.plan.loop.Shape;
 import io.rondo.plan.stage.Layouts.Layout;
-import io.rondo.plan.usage.NeededComponents;
 
 /** The steps that work on one record after the other, and keep nothing. */
 record NarrowSteps(Cursor cursor) {
@@ -60,7 +59,7 @@ record NarrowSteps(Cursor cursor) {
     BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
         Results results = Results.of(mapped);
         BatchSink apply = apply(function, values, results);
-        return Pace.of(mapped, results.columns, next, paced -> batch -> {
+        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
             apply.accept(batch);
             paced.accept(batch.withValues(results.columns));
         });
@@ -80,7 +79,7 @@ record NarrowSteps(Cursor cursor) {
         RowGetter values = in.values().getter();
         Results results = Results.of(mapped);
         PairLoop loop = PairLoop.of(function, keys, values, results.setter);
-        return Pace.of(mapped, results.columns, next, paced -> batch -> {
+        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
             keys.bind(batch.keys(in.keys()));
             values.bind(batch.values(in.values()));
             loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));

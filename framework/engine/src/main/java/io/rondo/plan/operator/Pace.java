@@ -19,8 +19,8 @@ final class Pace {
     private final Schema schema;
     private int rows;
 
-    Pace(Schema schema) {
-        this.schema = schema;
+    Pace(Shape... results) {
+        this.schema = new Schema(List.of(results));
         this.rows = schema.varies() ? 2 : Column.BATCH_ROWS;
     }
 
@@ -46,32 +46,34 @@ final class Pace {
      * @param results the columns in which it leaves them
      * @param step makes the step, which passes its results to the sink that it is given
      */
-    static BatchSink of(Shape shape, Column[] results, BatchSink next, UnaryOperator<BatchSink> step) {
-        Pace pace = new Pace(new Schema(List.of(shape)));
-        if (!pace.schema.varies()) {
+    BatchSink around(Column[] results, BatchSink next, UnaryOperator<BatchSink> step) {
+        if (!schema.varies()) {
             return step.apply(next);
         }
         BatchSink paced = step.apply(batch -> {
-            pace.saw(results, batch.rows(), batch.count());
+            saw(results, batch.rows(), batch.count());
             next.accept(batch);
+            if (rows < Column.BATCH_ROWS) {
+                forget(results, batch.rows(), batch.count());
+            }
         });
         return batch -> {
-            if (batch.count() <= pace.rows) {
+            if (batch.count() <= rows) {
                 paced.accept(batch);
                 return;
             }
             batch.load();
             for (int from = 0, to; from < batch.count(); from = to) {
-                to = Math.min(batch.count(), from + pace.rows);
+                to = Math.min(batch.count(), from + rows);
                 paced.accept(batch.withRows(Arrays.copyOfRange(batch.rows(), from, to), to - from));
-                forget(results, batch.rows(), from, to);
             }
         };
     }
 
-    private static void forget(Column[] results, int[] rows, int from, int to) {
+    /** The next results may be in other rows. */
+    private static void forget(Column[] results, int[] rows, int count) {
         for (Column column : results) {
-            for (int i = from; column != null && column.objects != null && i < to; i++) {
+            for (int i = 0; column != null && column.objects != null && i < count; i++) {
                 column.objects[rows[i]] = null;
             }
         }

@@ -19,7 +19,7 @@ import java.util.Arrays;
  * chunk    rows column... padding:8
  * column   MISSING | VALUES values | NULLABLE isNull:byte... values          only numbers are NULLABLE
  * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
- * strings  (slot:byte | NEW delimited)...                                    short ones are repeated by their slot
+ * strings  (slot | SLOTS+slot delimited | form delimited)...                 short ones are repeated by their slot
  * others   delimited...
  * </pre>
  *
@@ -32,8 +32,11 @@ public final class Chunks {
     private static final int VALUES = 1;
     private static final int NULLABLE = 2;
 
-    private static final int SLOTS = 128;
-    private static final int NEW = SLOTS;
+    /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with a form. */
+    private static final int SLOTS = 64;
+
+    private static final int UTF_8 = 2 * SLOTS;
+    private static final int UTF_16 = UTF_8 + 1;
     private static final int SHORT_STRING = 32;
 
     private static final int DAY_BITS = 5;
@@ -51,7 +54,7 @@ public final class Chunks {
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final String[] strings = new String[SLOTS];
     private LocalDate[] dates;
-private long objectBytes;
+    private long objectBytes;
 
     public Chunks(Schema schema) {
         this.schema = schema;
@@ -125,8 +128,12 @@ private long objectBytes;
             for (int i = 0; i < count; i++) {
                 writeString((String) objects[rows[from + i]], schema.codec(column));
             }
-        } else { int before = out.position; for (int i = 0; i < count; i++) { schema.codec(column).write(objects[rows[from + i]], out); }
-objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
+        } else {
+            int before = out.position;
+            for (int i = 0; i < count; i++) {
+                schema.codec(column).write(objects[rows[from + i]], out);
+            }
+            objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
     }
 
@@ -137,25 +144,42 @@ objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out
     }
 
     private void writeString(String text, Delimited<Object> codec) {
-        int slot = slotOf(text);
-        if (slot != NEW && text.equals(strings[slot])) {
+        boolean isShort = text != null && text.length() <= SHORT_STRING;
+        int slot = isShort ? (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1) : 0;
+        if (isShort && text.equals(strings[slot])) {
             out.writeByte(slot);
             return;
         }
-        out.writeByte(NEW); codec.write(text, out); objectBytes += Schema.weigh(text);
-        if (slot != NEW) {
+        objectBytes += Schema.weigh(text);
+        if (text != null && hasSurrogates(text)) {
+            out.writeByte(UTF_16);
+            out.writeLength(text.length());
+            text.chars().forEach(out::writeLength);
+            return;
+        }
+        out.writeByte(isShort ? SLOTS + slot : UTF_8);
+        codec.write(text, out);
+        if (isShort) {
             strings[slot] = text;
         }
     }
 
-    private static int slotOf(String text) {
-        return text == null || text.length() > SHORT_STRING ? NEW : (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1);
+    /** Half a pair does not come back from UTF-8 as it was, and a key must equal one that has not travelled. */
+    private static boolean hasSurrogates(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Estimates the memory of the objects that all chunks so far will be decoded into. */
-long objectBytes() { return objectBytes; }
+    long objectBytes() {
+        return objectBytes;
+    }
 
-/** The number of a chunk's rows. */
+    /** The number of a chunk's rows. */
     public static int rowsOf(ByteView chunk) {
         return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
     }
@@ -231,14 +255,19 @@ long objectBytes() { return objectBytes; }
     }
 
     private String readString(Delimited<Object> codec) {
-        int known = in.bytes[in.position++] & 0xFF;
-        if (known != NEW) {
-            return strings[known];
+        int first = in.bytes[in.position++] & 0xFF;
+        if (first < SLOTS) {
+            return strings[first];
+        } else if (first == UTF_16) {
+            char[] chars = new char[in.readLength()];
+            for (int i = 0; i < chars.length; i++) {
+                chars[i] = (char) in.readLength();
+            }
+            return new String(chars);
         }
         String text = (String) codec.read(in);
-        int slot = slotOf(text);
-        if (slot != NEW) {
-            strings[slot] = text;
+        if (first < UTF_8) {
+            strings[first - SLOTS] = text;
         }
         return text;
     }

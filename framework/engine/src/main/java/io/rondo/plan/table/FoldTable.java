@@ -41,7 +41,12 @@ public final class FoldTable {
 
     /** A table that is given the states of other tables. */
     public static FoldTable ofStates(Shape keyShape, Columnar fold) {
-        return new FoldTable(keyShape, fold, fold.parts().stream().map(part -> new Input(Shape.of(part.state().type()), SAME, SAME)).toList());
+        return new FoldTable(
+                keyShape,
+                fold,
+                fold.parts().stream()
+                        .map(part -> new Input(Shape.of(part.state().type()), SAME, SAME))
+                        .toList());
     }
 
     public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
@@ -50,7 +55,7 @@ public final class FoldTable {
         for (Columnar.Part part : fold.parts()) {
             Shape shape = Shape.of(part.state().type());
             Input input = inputs.get(parts.size());
-RowGetter in = input.values.getter();
+            RowGetter in = input.values.getter();
             RowGetter getter = shape.getter();
             RowSetter setter = shape.setter();
             FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, setter);

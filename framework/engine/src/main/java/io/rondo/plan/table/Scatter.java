@@ -20,8 +20,8 @@ public final class Scatter {
     private final int[] batch = new int[Column.BATCH_ROWS];
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int arrayBytes;
-private long rows;
-private int[] bucketOf = {};
+    private long rows;
+    private int[] bucketOf = {};
     private int[] sorted = {};
 
     /**
@@ -33,7 +33,7 @@ private int[] bucketOf = {};
         this.chunks = new Chunks(schema);
         this.buckets = buckets;
         this.level = level;
-this.arrayBytes = schema.arrayBytes();
+        this.arrayBytes = schema.arrayBytes();
     }
 
     /** Writes the first {@code size} rows, by a counting sort, which keeps their order within a bucket. */
@@ -43,7 +43,7 @@ this.arrayBytes = schema.arrayBytes();
             sorted = new int[bucketOf.length];
         }
         rows += size;
-int[] starts = new int[buckets + 1];
+        int[] starts = new int[buckets + 1];
         for (int from = 0; from < size; from += batch.length) {
             choose(columns, from, Math.min(batch.length, size - from), starts);
         }
@@ -63,9 +63,11 @@ int[] starts = new int[buckets + 1];
     }
 
     /** Estimates the memory of all rows so far in a {@link JoinTable}. */
-public long tableBytes() { return rows * (arrayBytes + JoinTable.ROW_OVERHEAD) + chunks.objectBytes(); }
+    public long tableBytes() {
+        return rows * (arrayBytes + JoinTable.ROW_OVERHEAD) + chunks.objectBytes();
+    }
 
-/** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
+    /** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
     private void choose(Column[] columns, int from, int count, int[] counts) {
         for (int i = 0; i < count; i++) {
             batch[i] = from + i;

@@ -5,10 +5,12 @@ import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.Delimited;
+import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.loop.Shape;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /** The columns of several shapes side by side, such as those of a key and its value. For one thread. */
@@ -24,6 +26,7 @@ public final class Schema {
     /** The columns whose objects count besides. Enums and dates are shared between rows. */
     private final int[] weighed;
 
+    private final BitSet withoutCodec = new BitSet();
     private final ByteOutput encoded = new ByteOutput(64);
 
     public Schema(List<Shape> shapes) {
@@ -72,9 +75,11 @@ public final class Schema {
     }
 
     /** The bytes of a row in the arrays. */
-int arrayBytes() { return arrayBytes; }
+    int arrayBytes() {
+        return arrayBytes;
+    }
 
-/** Whether rows may differ in size. */
+    /** Whether rows may differ in size. */
     public boolean varies() {
         return weighed.length > 0;
     }
@@ -94,12 +99,25 @@ int arrayBytes() { return arrayBytes; }
     }
 
     private long weigh(int column, Object value) {
-        if (value == null || value instanceof String) { return weigh((String) value); }
+        if (value == null || value instanceof String) {
+            return weigh((String) value);
+        }
         encoded.position = 0;
-        codec(column).write(value, encoded);
-        return weighEncoded(1, encoded.position); }
+        if (!withoutCodec.get(column)) {
+            try {
+                codec(column).write(value, encoded);
+            } catch (NoCodecException e) {
+                withoutCodec.set(column); // records that stay within a stage need none
+            }
+        }
+        return weighEncoded(1, encoded.position);
+    }
 
-static long weigh(String text) { return text == null ? 0 : OBJECT + (long) text.length(); }
+    static long weigh(String text) {
+        return text == null ? 0 : OBJECT + (long) text.length();
+    }
 
-static long weighEncoded(int objects, int bytes) { return (long) OBJECT * objects + 2L * bytes; }
+    static long weighEncoded(int objects, int bytes) {
+        return (long) OBJECT * objects + 2L * bytes;
+    }
 }

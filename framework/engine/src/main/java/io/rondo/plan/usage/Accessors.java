@@ -24,14 +24,21 @@ public final class Accessors {
     /** The position of the component; empty if the function may do anything else. */
     public static OptionalInt componentOf(Function1<?, ?> function, Class<?> record) {
         SerializedLambda lambda = PlainRecords.isPlain(record) ? FunctionUse.lambda(function) : null;
-        if (lambda == null || lambda.getCapturedArgCount() > 0 || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
+        if (lambda == null
+                || lambda.getCapturedArgCount() > 0
+                || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
             return OptionalInt.empty();
         }
         RecordComponent[] components = record.getRecordComponents();
-        MethodNode body = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic ? bodyOf(lambda, function) : null;
+        MethodNode body =
+                lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic ? bodyOf(lambda, function) : null;
         for (int i = 0; i < components.length; i++) {
             boolean refers = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeVirtual
-                    && isAccessor(lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature(), components[i]);
+                    && isAccessor(
+                            lambda.getImplClass(),
+                            lambda.getImplMethodName(),
+                            lambda.getImplMethodSignature(),
+                            components[i]);
             if (refers || (body != null && onlyReturns(body.instructions.toArray(), components[i]))) {
                 return OptionalInt.of(i);
             }
@@ -41,7 +48,10 @@ public final class Accessors {
 
     private static MethodNode bodyOf(SerializedLambda lambda, Object function) {
         try {
-            Class<?> owner = Class.forName(lambda.getImplClass().replace('/', '.'), false, function.getClass().getClassLoader());
+            Class<?> owner = Class.forName(
+                    lambda.getImplClass().replace('/', '.'),
+                    false,
+                    function.getClass().getClassLoader());
             return ClassFile.of(owner)
                     .map(file -> file.method(lambda.getImplMethodName(), lambda.getImplMethodSignature()))
                     .orElse(null);

@@ -54,7 +54,8 @@ class ShapeTest {
             setter.set(row, values[row]);
         }
         Schema schema = new Schema(List.of(shape));
-        ByteView chunk = new Chunks(schema).encode(columns, IntStream.range(0, values.length).toArray(), 0, values.length);
+        ByteView chunk = new Chunks(schema)
+                .encode(columns, IntStream.range(0, values.length).toArray(), 0, values.length);
         ColumnBuffer decoded = new ColumnBuffer(shape.width(), 1);
         new Chunks(schema).decode(new ByteView(chunk.copy()), decoded);
         RowGetter getter = shape.getter();
@@ -92,6 +93,7 @@ class ShapeTest {
     void singleValuesComeBack() {
         assertComeBack(Long.class, 0L, null, -1L, 1L << 40);
         assertComeBack(String.class, "Aa", "BB", null, "Aa", "BB", "\0");
+        assertComeBack(String.class, "\uD83D", "é", "\uD83D", "\uD83D\uDE00", "é");
         assertComeBack(Void.class, null, null);
     }
 
@@ -103,6 +105,16 @@ class ShapeTest {
         assertFalse(Shape.of(Listed.class).isImmutable());
     }
 
+    record Node(String name, Node next) {}
+
+    @Test
+    void anObjectWithoutACodecHasAWeight() {
+        Shape shape = Shape.of(Node.class);
+        Column[] columns = shape.allocate(1);
+        columns[1].set(0, new Node("last", null));
+        assertTrue(new Schema(List.of(shape)).weigh(columns, 0, 1) > 40);
+    }
+
     @Test
     void aRecordWithCodeOfItsOwnStaysWhole() {
         assertFalse(Shape.of(Trimmed.class).isRecord());
@@ -111,7 +123,8 @@ class ShapeTest {
 
     @Test
     void aRecordOfAJobsClassLoaderIsTakenApart() throws Exception {
-        var classes = List.of(ShapeTest.class.getProtectionDomain().getCodeSource().getLocation());
+        var classes =
+                List.of(ShapeTest.class.getProtectionDomain().getCodeSource().getLocation());
         try (JobClassLoader loader = new JobClassLoader(classes, getClass().getClassLoader())) {
             Class<?> type = loader.loadClass(Point.class.getName());
             assertSame(loader, type.getClassLoader());

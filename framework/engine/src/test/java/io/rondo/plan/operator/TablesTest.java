@@ -53,7 +53,9 @@ class TablesTest {
     private static final List<Keys> KEYS = List.of(
             new Keys(Long.class, n -> n - 50L),
             new Keys(Long.class, n -> n * 0x9E3779B97F4A7C15L),
-            new Keys(String.class, n -> Integer.toBinaryString(n).replace("0", "Aa").replace("1", "BB")),
+            new Keys(
+                    String.class,
+                    n -> Integer.toBinaryString(n).replace("0", "Aa").replace("1", "BB")),
             new Keys(Compound.class, n -> new Compound(n % 3 == 0 ? null : "t" + n % 3, n < 3 ? null : n / 3)));
 
     @TempDir
@@ -126,7 +128,8 @@ class TablesTest {
         DataType type = DataType.of(Long.class);
         Columnar.Part sum = new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, type, v -> v, type);
         Layout layout = keys.withValues(Long.class);
-        Layouts.Fold fold = new Layouts.Fold(layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
+        Layouts.Fold fold = new Layouts.Fold(
+                layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
         Sent sent = new Sent();
         FoldSender sender = new FoldSender(fold, maxBytes, host, SHUFFLE, sent);
         feed(rows, layout, sender);
@@ -158,7 +161,9 @@ class TablesTest {
     private static List<Row> byNestedLoops(JoinType type, List<Row> left, List<Row> right) {
         List<Row> results = new ArrayList<>();
         for (Row row : left) {
-            List<Row> partners = right.stream().filter(other -> row.key != null && row.key.equals(other.key)).toList();
+            List<Row> partners = right.stream()
+                    .filter(other -> row.key != null && row.key.equals(other.key))
+                    .toList();
             if (!type.filters()) {
                 partners.forEach(other -> results.add(new Row(row.key, result(row.value, other.value))));
             }
@@ -169,13 +174,21 @@ class TablesTest {
         return results;
     }
 
-    private List<Row> joined(JoinType type, Keys keys, List<Row> left, List<Row> right, long maxBytes) throws Exception {
+    private List<Row> joined(JoinType type, Keys keys, List<Row> left, List<Row> right, long maxBytes)
+            throws Exception {
         Layout layout = keys.withValues(Long.class);
         Sent rightSide = sent(right, layout);
         Function2<Object, Object, Object> function = TablesTest::result;
         Action.Join join = new Action.Join(type, null, null, null, null, function, false);
         List<Row> results = new ArrayList<>();
-        sent(left, layout).giveTo(new BucketJoin(join, new Layouts.Join(layout, layout, layout), maxBytes, host, rightSide, into(results, layout)));
+        sent(left, layout)
+                .giveTo(new BucketJoin(
+                        join,
+                        new Layouts.Join(layout, layout, layout),
+                        maxBytes,
+                        host,
+                        rightSide,
+                        into(results, layout)));
         return results;
     }
 
@@ -240,8 +253,8 @@ class TablesTest {
         @Override
         public void failed() {}
 
-@Override
-public void progress() {}
+        @Override
+        public void progress() {}
 
         @Override
         public Path scratch() {

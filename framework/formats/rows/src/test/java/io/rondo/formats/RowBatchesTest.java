@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Input;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.plan.batch.BatchReader;
@@ -131,6 +132,34 @@ class RowBatchesTest {
         var file = MemoryFile.of(Avro.rows("out"), Note.class, notes);
         try (var reader = Avro.rows("in", Note.class).format().open(file, file.slice(0, file.bytes.length))) {
             assertEquals(11, ((BatchReader) reader).nextBatch(new int[Column.BATCH_ROWS]));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CSV", "JSON", "AVRO"})
+    void batchesDoNotDependOnHowManyBytesAFileGivesAtOnce(Format format) throws IOException {
+        List<Note> notes =
+                IntStream.range(0, 2500).mapToObj(i -> new Note(1L, "note")).toList();
+        var file = MemoryFile.of(format.output(), Note.class, notes);
+        InputFile hesitant = new InputFile() {
+            @Override
+            public long length() {
+                return file.bytes.length;
+            }
+
+            @Override
+            public int read(long position, byte[] target, int offset, int length) throws IOException {
+                return file.read(position, target, offset, Math.min(length, 1 + random.nextInt(500)));
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (var reader = format.input(Note.class).format().open(hesitant, file.slice(0, file.bytes.length))) {
+            int[] rows = new int[Column.BATCH_ROWS];
+            for (int expected : new int[] {1024, 1024, 452, -1}) {
+                assertEquals(expected, ((BatchReader) reader).nextBatch(rows));
+            }
         }
     }
 
