@@ -68,7 +68,7 @@ final class DistinctCount implements Accumulator {
 
     @Override
     public long memory() {
-        return OVERHEAD + (sketch == null ? Long.BYTES * hashes.length : OVERHEAD + SKETCH_BYTES);
+        return OVERHEAD + (sketch == null ? (long) Long.BYTES * hashes.length : OVERHEAD + SKETCH_BYTES);
     }
 
     long estimate() {
