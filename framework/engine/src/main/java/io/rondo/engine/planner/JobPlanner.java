@@ -1,5 +1,7 @@
 package io.rondo.engine.planner;
 
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Layouts;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
@@ -115,27 +117,36 @@ public final class JobPlanner {
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
-        StageGraph graph = cut(plan, byInput, request);
-        PlannedJob job = new PlannedJob(graph, inOrder(graph, byInput), outputs, settings(plan, request.settings()));
+        List<List<InputSplit>> ofTasks = byInput;
+        JobSizes sizes = sizes(plan, byInput, request);
+        if (sizes.batches() && paths.local()) {
+            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan), request.reducers());
+            ofTasks = fewer.splits(byInput);
+            sizes = fewer.partitions(sizes(plan, ofTasks, request));
+        }
+        StageGraph graph = cut(plan, ofTasks, sizes, request);
+        PlannedJob job = new PlannedJob(graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()));
         checkSize(job);
         return job;
     }
 
-    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobRequest request) {
+    private JobSizes sizes(JobPlan plan, List<List<InputSplit>> splits, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
         if (foldBuffer == 0 && paths.local()) {
             foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
         }
         long batchThreshold = plain ? Long.MAX_VALUE : bytes(SettingKey.BATCH_THRESHOLD, request);
-        KeySampler sampler =
+        return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, batchThreshold);
+}
+
+private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         try {
             return StageGraph.of(
                     plan,
-                    sampler.withRanges(
-                            plan,
-                            SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, batchThreshold)));
+                    sampler.withRanges(plan, sizes));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }

@@ -65,6 +65,7 @@ public final class BatchPipeline implements Closeable {
 
     private final StageGraph graph;
     private final Stage stage;
+private final int task;
     private final Layouts layouts;
     private final BatchHost host;
     private final Singles singles;
@@ -83,7 +84,8 @@ public final class BatchPipeline implements Closeable {
 
     private ChunkReceiver receiver;
 
-    public BatchPipeline(StageGraph graph, Stage stage, BatchHost host, Singles singles) {
+    public BatchPipeline(StageGraph graph, Stage stage, int task, BatchHost host, Singles singles) {
+this.task = task;
         this.graph = graph;
         this.stage = stage;
         this.layouts = graph.layouts().orElseThrow();
@@ -119,12 +121,19 @@ public final class BatchPipeline implements Closeable {
             Layouts.Join layout = layouts.join(next.step(), join.join()).orElseThrow();
             receiver =
                     new BucketJoin(join.join(), layout, maxBytes, host, singles.partition(join.right()), output(next));
-        } else {
-            Layouts.Fold fold = layouts.foldInto(receive.step()).orElseThrow();
+        } else if (holds(receive.step())) {
+            Layout layout = layouts.before(receive.step(), 0).orElseThrow();
+            receiver = HeldRecords.receiver(layout, host, output(receive, layout));
+        } else { Layouts.Fold fold = layouts.foldInto(receive.step()).orElseThrow();
             receiver = new FoldReceiver(fold, maxBytes, host, afterFold(fold, receive, next));
         }
         ends.put(receive.id(), receiver::finish);
         return receiver;
+    }
+
+    /** Whether a step's shuffle in chunks only holds its input for a lookup. */
+    private static boolean holds(Step step) {
+        return !(step.action() instanceof Action.Gather || step.action() instanceof Action.Join);
     }
 
     private BatchSink afterFold(Layouts.Fold fold, Operator receive, Operator next) throws Exception {
@@ -166,7 +175,7 @@ public final class BatchPipeline implements Closeable {
             return Optional.of(new Layout(Shape.NOTHING, Shape.NOTHING));
         } else if (operation instanceof Operation.Send send && step.action() instanceof Action.Join) {
             return send.shuffle().inChunks() ? Optional.of(sideOf(step, send.shuffle())) : Optional.empty();
-        } else if (operation instanceof Operation.Send send && folds(step, send.shuffle())) {
+        } else if (operation instanceof Operation.Send send && send.shuffle().inChunks() && holds(step)) { return layouts.before(step, 0); } else if (operation instanceof Operation.Send send && folds(step, send.shuffle())) {
             return layouts.before(step, 0)
                     .filter(in -> send.shuffle().inChunks() || in.values().isRecord());
         } else if (operation instanceof Operation.Each) {
@@ -214,8 +223,9 @@ public final class BatchPipeline implements Closeable {
     }
 
     /** Takes the batches that an operator leaves. */
-    private BatchSink output(Operator operator) throws Exception {
-        Layout layout = layouts.after(operator.step()).orElseThrow();
+    private BatchSink output(Operator operator) throws Exception { return output(operator, layouts.after(operator.step()).orElseThrow()); }
+
+private BatchSink output(Operator operator, Layout layout) throws Exception {
         List<BatchSink> all = new ArrayList<>();
         for (Operator consumer : singles.consumers(operator)) {
             Optional<BatchSink> sink = sink(consumer);
@@ -304,8 +314,9 @@ public final class BatchPipeline implements Closeable {
         if (folds(step, shuffle)) {
             Optional<Layouts.Fold> fold = layouts.fold(step);
             return fold.isEmpty() ? null : folding(operator, fold.get(), shuffle, singles.input(operator));
-        } else if (!shuffle.inChunks()) {
-            return null;
+        } else if (!shuffle.inChunks()) { return null; } else if (holds(step)) {
+            int partition = (int) ((long) task * shuffle.partitions() / stage.tasks());
+            return HeldRecords.sender(layouts.before(step, 0).orElseThrow(), shuffle, partition, host, singles.input(operator));
         }
         Operation.BucketJoin join = joinOf(step);
         boolean onlyKeys = join.join().type().filters() && join.right().id() == shuffle.id();

@@ -1,5 +1,6 @@
 package io.rondo.plan.operator;
 
+import java.io.IOException;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.local.Unchecked;
@@ -16,11 +17,14 @@ abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
         this.host = host;
     }
 
-    abstract void begin(int number) throws Exception;
+    void begin(int number) throws Exception {}
 
     abstract void add(ByteView chunk) throws Exception;
 
-    abstract void end() throws Exception;
+    void end() throws Exception {}
+
+@Override
+public void close() throws IOException {}
 
     @Override
     public final void emit(Object key, Object chunk) {

@@ -45,8 +45,7 @@ final class FoldReceiver extends ChunkReceiver {
         host.received(0, 0);
     }
 
-    @Override
-    void begin(int number) {}
+    
 
     @Override
     void add(ByteView chunk) throws Exception {

@@ -48,7 +48,7 @@ public final class Layouts {
     /** The steps whose records reach an output or a user's mapper in their order. */
     private final BitSet seen = new BitSet();
 
-    Layouts(JobPlan plan) {
+    public Layouts(JobPlan plan) {
         this.plan = plan;
         this.needed = NeededComponents.of(plan);
         BitSet running = plan.needed();
@@ -61,6 +61,18 @@ public final class Layouts {
                 plan.steps().get(id).inputs().forEach(seen::set);
             }
         }
+    }
+
+    /** Whether a step's records reach an output or a user's mapper without another shuffle. */
+    public boolean isOrderSeen(Step step) {
+        return seen.get(step.id());
+    }
+
+    /** Whether a step is a fold or a join whose shuffles need not sort. */
+    public boolean isUnsorted(Step step) {
+        return step.action() instanceof Action.Gather gather
+                ? foldsUnsorted(step, gather)
+                : step.action() instanceof Action.Join join && joinsUnsorted(step, join);
     }
 
     /** The records that a step leaves. */

@@ -134,7 +134,11 @@ final class StageCutter {
         PlacedOperator input = input(step, 0);
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
-            input = graph.hold(step, input, pairs.get(), heldPartitions(step, input));
+            Codec<Object> codec = pairs.get(); // refuses records that cannot travel
+            boolean inChunks = !(step.action() instanceof Action.Gather) && layouts.flatMap(all -> all.before(step, 0)).isPresent();
+            input = inChunks
+                    ? graph.holdInChunks(step, input, heldPartitions(step, input))
+                    : graph.hold(step, input, codec, heldPartitions(step, input));
         }
         input.await(tables);
         return input;

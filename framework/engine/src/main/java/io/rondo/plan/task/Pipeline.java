@@ -75,7 +75,7 @@ public final class Pipeline implements AutoCloseable {
                 receive == null ? null : receive.reducer().map(Supplier::get).orElse(null);
         this.batches = graph.layouts()
                 .flatMap(layouts -> host.batchHost())
-                .map(batchHost -> new BatchPipeline(graph, stage, batchHost, new Singles()))
+                .map(batchHost -> new BatchPipeline(graph, stage, task, batchHost, new Singles()))
                 .orElse(null);
         this.source = batches != null && receive == null ? batches.source(head) : Optional.empty();
         this.first = receive != null && receive.shuffle().inChunks()

@@ -76,6 +76,17 @@ final class SnappyBlock {
         int to = written;
         while (at < stop) {
             long word = (long) WORDS.get(in, at);
+            // Columns of numbers have a few literal bytes before each copy. Those are in the word already.
+            if (((int) word & 3) == LITERAL && ((int) word & 0xFF) < (Long.BYTES - 1) << 2) {
+                int literals = ((int) word >>> 2 & 7) + 1;
+                WORDS.set(out, to, word >>> Byte.SIZE);
+                to += literals;
+                at += 1 + literals;
+                if (at >= stop) {
+                    break;
+                }
+                word = (long) WORDS.get(in, at);
+            }
             int kind = (int) word & 3;
             int tag = TAGS[(int) word & 0xFF];
             int count = tag & 0xFF;

@@ -1,0 +1,72 @@
+package io.rondo.engine.planner;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Layouts;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives a job that works on batches in this process fewer, longer tasks. A task that reads a few columns of a split is
+ * over so soon that starting it would be a good part of its time, and more tasks than slots gain nothing here. Tasks that
+ * write an output stay as they are, since each leaves a file.
+ */
+record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
+    /** A task does the work of so many at most. */
+    private static final int MERGED = 4;
+
+    /** Splits of many small files take long enough. */
+    private static final int MAX_SLICES = 16;
+
+    /** Merges neighbouring splits of the inputs that are read as columns. */
+    List<List<InputSplit>> splits(List<List<InputSplit>> byInput) {
+        List<List<InputSplit>> merged = new ArrayList<>(byInput);
+        for (Step step : plan.steps()) {
+            if (step.action() instanceof Action.Read read && !layouts.isOrderSeen(step) && readsColumns(step)) {
+                List<InputSplit> splits = byInput.get(read.input());
+                if (splits.stream().allMatch(split -> !split.slices().isEmpty() && split.slices().size() <= MAX_SLICES)) {
+                    merged.set(read.input(), merge(read.input(), splits, fewer(splits.size(), 2 * reducers.slots())));
+                }
+            }
+        }
+        return merged;
+    }
+
+    private boolean readsColumns(Step read) {
+        return layouts.after(read).filter(layout -> layout.values().isRecord()).isPresent();
+    }
+
+    private static List<InputSplit> merge(int input, List<InputSplit> splits, int tasks) {
+        List<InputSplit> merged = new ArrayList<>();
+        for (int from = 0; from < splits.size(); ) {
+            int to = from + (splits.size() - from - 1) / (tasks - merged.size()) + 1;
+            List<FileSlice> slices = new ArrayList<>();
+            splits.subList(from, to).forEach(split -> slices.addAll(split.slices()));
+            merged.add(new InputSplit(input, slices));
+            from = to;
+        }
+        return merged;
+    }
+
+    /** Lowers the number of partitions of shuffles that are not sorted, unless the submitter has set it. */
+    JobSizes partitions(JobSizes sizes) {
+        List<JobSizes.StepSize> steps = new ArrayList<>(sizes.steps());
+        for (Step step : plan.steps()) {
+            JobSizes.StepSize size = steps.get(step.id());
+            if (reducers.given() == 0 && layouts.isUnsorted(step)) {
+                steps.set(step.id(), new JobSizes.StepSize(size.bytes(), fewer(size.partitions(), reducers.slots()), size.boundaries()));
+            }
+        }
+        return new JobSizes(sizes.splits(), steps, sizes.broadcastLimit(), sizes.foldBuffer(), sizes.mergeWidth(), sizes.batches());
+    }
+
+    /** A multiple of the slots, so that all are busy to the end. */
+    private int fewer(int tasks, int least) {
+        int rounds = (tasks - 1) / (MERGED * reducers.slots()) + 1;
+        return Math.min(tasks, Math.max(least, rounds * reducers.slots()));
+    }
+}

@@ -1,0 +1,48 @@
+package io.rondo.plan.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.stage.Layouts.Layout;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.table.Chunks;
+import io.rondo.plan.table.ColumnBuffer;
+import io.rondo.plan.table.Schema;
+import java.util.List;
+
+/** Records that wait in a shuffle for a lookup that was made of them. Each batch is a chunk, and they keep their order. */
+final class HeldRecords {
+    private HeldRecords() {}
+
+    private static Schema schemaOf(Layout layout) {
+        return new Schema(List.of(layout.keys(), layout.values()));
+    }
+
+    /** @param partition the one that gets all records of this task */
+    static BatchSink sender(Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
+        Chunks chunks = new Chunks(schemaOf(layout));
+        return batch -> {
+            Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
+            out.emit(partition * shuffle.buckets(), chunks.encode(columns, batch.rows(), 0, batch.count()));
+            host.sent(shuffle, batch.count() - 1, batch.count() - 1);
+        };
+    }
+
+    static ChunkReceiver receiver(Layout layout, BatchHost host, BatchSink next) {
+        Chunks chunks = new Chunks(schemaOf(layout));
+        ColumnBuffer decoded = new ColumnBuffer(schemaOf(layout).width(), Column.BATCH_ROWS);
+        KeyOrigins origins = new KeyOrigins(layout.keys());
+        return new ChunkReceiver(host) {
+            private long records;
+
+            @Override
+            void add(ByteView chunk) throws Exception {
+                decoded.clear();
+                chunks.decode(chunk, decoded);
+                records += decoded.size();
+                host.received(records, 1);
+                next.accept(origins.batch(decoded.columns(), decoded.size()));
+            }
+        };
+    }
+}
