@@ -288,8 +288,9 @@ quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=
 engine_flags() { # heap in MiB; why these, see JvmFlags.java
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark
-    -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
-    -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000 -XX:InlineSmallCode=1000
+    -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
+    -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200
+    -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000
     -Dsun.reflect.inflationThreshold=1000
     "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
   local huge_pages=

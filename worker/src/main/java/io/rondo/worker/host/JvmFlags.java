@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  *   <li>The young generation is bounded, since growing into untouched memory takes seconds.
  *   <li>A card of the collector is marked only if it is not marked yet. Otherwise two threads that mark neighbouring
  *       cards for each record compete for a cache line.
- *   <li>The optimising compiler starts ten times later than by default, since on two cores it competes with the first
- *       second of a job.
+ *   <li>Both compilers start ten times later than by default, since on two cores they compete with the first second
+ *       of a job. Methods with loops are the exception. They are compiled whole after few calls, and so need not be
+ *       compiled a second time for entry in the midst of a loop.
  *   <li>The optimising compiler does not inline a method that already has more than 1,000 bytes of machine code. The
  *       steps of a task call each other in a row, and each would otherwise be inlined again into every earlier step.
  *   <li>Java 17 makes a class for a method that reflection has called 15 times, which the first messages of a job
@@ -55,10 +56,13 @@ public final class JvmFlags {
         List<String> flags = new ArrayList<>(List.of(
                 "-XX:+UseParallelGC",
                 "-XX:+UseCondCardMark",
+                "-XX:Tier3InvocationThreshold=2000",
+                "-XX:Tier3MinInvocationThreshold=10",
+                "-XX:Tier3CompileThreshold=8000",
                 "-XX:Tier4InvocationThreshold=50000",
-                "-XX:Tier4MinInvocationThreshold=6000",
+                "-XX:Tier4MinInvocationThreshold=200",
                 "-XX:Tier4CompileThreshold=150000",
-                "-XX:Tier4BackEdgeThreshold=400000",
+                "-XX:Tier4BackEdgeThreshold=2000000",
                 "-XX:InlineSmallCode=1000",
                 "-Dsun.reflect.inflationThreshold=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));

@@ -28,7 +28,9 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
         for (Step step : plan.steps()) {
             if (step.action() instanceof Action.Read read && !layouts.isOrderSeen(step) && readsColumns(step)) {
                 List<InputSplit> splits = byInput.get(read.input());
-                if (splits.stream().allMatch(split -> !split.slices().isEmpty() && split.slices().size() <= MAX_SLICES)) {
+                if (splits.stream()
+                        .allMatch(split ->
+                                !split.slices().isEmpty() && split.slices().size() <= MAX_SLICES)) {
                     merged.set(read.input(), merge(read.input(), splits, fewer(splits.size(), 2 * reducers.slots())));
                 }
             }
@@ -58,10 +60,14 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
         for (Step step : plan.steps()) {
             JobSizes.StepSize size = steps.get(step.id());
             if (reducers.given() == 0 && layouts.isUnsorted(step)) {
-                steps.set(step.id(), new JobSizes.StepSize(size.bytes(), fewer(size.partitions(), reducers.slots()), size.boundaries()));
+                steps.set(
+                        step.id(),
+                        new JobSizes.StepSize(
+                                size.bytes(), fewer(size.partitions(), reducers.slots()), size.boundaries()));
             }
         }
-        return new JobSizes(sizes.splits(), steps, sizes.broadcastLimit(), sizes.foldBuffer(), sizes.mergeWidth(), sizes.batches());
+        return new JobSizes(
+                sizes.splits(), steps, sizes.broadcastLimit(), sizes.foldBuffer(), sizes.mergeWidth(), sizes.batches());
     }
 
     /** A multiple of the slots, so that all are busy to the end. */

@@ -1,7 +1,5 @@
 package io.rondo.engine.planner;
 
-import io.rondo.plan.stage.JobSizes;
-import io.rondo.plan.stage.Layouts;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
@@ -15,6 +13,8 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.stage.JobLimits;
+import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
@@ -138,15 +138,13 @@ public final class JobPlanner {
         }
         long batchThreshold = plain ? Long.MAX_VALUE : bytes(SettingKey.BATCH_THRESHOLD, request);
         return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, batchThreshold);
-}
+    }
 
-private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
-KeySampler sampler =
+    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+        KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         try {
-            return StageGraph.of(
-                    plan,
-                    sampler.withRanges(plan, sizes));
+            return StageGraph.of(plan, sampler.withRanges(plan, sizes));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }

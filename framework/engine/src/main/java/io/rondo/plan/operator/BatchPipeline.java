@@ -65,7 +65,7 @@ public final class BatchPipeline implements Closeable {
 
     private final StageGraph graph;
     private final Stage stage;
-private final int task;
+    private final int task;
     private final Layouts layouts;
     private final BatchHost host;
     private final Singles singles;
@@ -85,7 +85,7 @@ private final int task;
     private ChunkReceiver receiver;
 
     public BatchPipeline(StageGraph graph, Stage stage, int task, BatchHost host, Singles singles) {
-this.task = task;
+        this.task = task;
         this.graph = graph;
         this.stage = stage;
         this.layouts = graph.layouts().orElseThrow();
@@ -124,7 +124,8 @@ this.task = task;
         } else if (holds(receive.step())) {
             Layout layout = layouts.before(receive.step(), 0).orElseThrow();
             receiver = HeldRecords.receiver(layout, host, output(receive, layout));
-        } else { Layouts.Fold fold = layouts.foldInto(receive.step()).orElseThrow();
+        } else {
+            Layouts.Fold fold = layouts.foldInto(receive.step()).orElseThrow();
             receiver = new FoldReceiver(fold, maxBytes, host, afterFold(fold, receive, next));
         }
         ends.put(receive.id(), receiver::finish);
@@ -175,7 +176,9 @@ this.task = task;
             return Optional.of(new Layout(Shape.NOTHING, Shape.NOTHING));
         } else if (operation instanceof Operation.Send send && step.action() instanceof Action.Join) {
             return send.shuffle().inChunks() ? Optional.of(sideOf(step, send.shuffle())) : Optional.empty();
-        } else if (operation instanceof Operation.Send send && send.shuffle().inChunks() && holds(step)) { return layouts.before(step, 0); } else if (operation instanceof Operation.Send send && folds(step, send.shuffle())) {
+        } else if (operation instanceof Operation.Send send && send.shuffle().inChunks() && holds(step)) {
+            return layouts.before(step, 0);
+        } else if (operation instanceof Operation.Send send && folds(step, send.shuffle())) {
             return layouts.before(step, 0)
                     .filter(in -> send.shuffle().inChunks() || in.values().isRecord());
         } else if (operation instanceof Operation.Each) {
@@ -223,9 +226,11 @@ this.task = task;
     }
 
     /** Takes the batches that an operator leaves. */
-    private BatchSink output(Operator operator) throws Exception { return output(operator, layouts.after(operator.step()).orElseThrow()); }
+    private BatchSink output(Operator operator) throws Exception {
+        return output(operator, layouts.after(operator.step()).orElseThrow());
+    }
 
-private BatchSink output(Operator operator, Layout layout) throws Exception {
+    private BatchSink output(Operator operator, Layout layout) throws Exception {
         List<BatchSink> all = new ArrayList<>();
         for (Operator consumer : singles.consumers(operator)) {
             Optional<BatchSink> sink = sink(consumer);
@@ -314,9 +319,12 @@ private BatchSink output(Operator operator, Layout layout) throws Exception {
         if (folds(step, shuffle)) {
             Optional<Layouts.Fold> fold = layouts.fold(step);
             return fold.isEmpty() ? null : folding(operator, fold.get(), shuffle, singles.input(operator));
-        } else if (!shuffle.inChunks()) { return null; } else if (holds(step)) {
+        } else if (!shuffle.inChunks()) {
+            return null;
+        } else if (holds(step)) {
             int partition = (int) ((long) task * shuffle.partitions() / stage.tasks());
-            return HeldRecords.sender(layouts.before(step, 0).orElseThrow(), shuffle, partition, host, singles.input(operator));
+            return HeldRecords.sender(
+                    layouts.before(step, 0).orElseThrow(), shuffle, partition, host, singles.input(operator));
         }
         Operation.BucketJoin join = joinOf(step);
         boolean onlyKeys = join.join().type().filters() && join.right().id() == shuffle.id();

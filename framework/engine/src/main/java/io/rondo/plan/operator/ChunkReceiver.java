@@ -1,10 +1,10 @@
 package io.rondo.plan.operator;
 
-import java.io.IOException;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.local.Unchecked;
 import java.io.Closeable;
+import java.io.IOException;
 
 /** Begins a task whose input is in chunks. These come in the order of their buckets, and it works on one at a time. */
 abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
@@ -23,8 +23,8 @@ abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
 
     void end() throws Exception {}
 
-@Override
-public void close() throws IOException {}
+    @Override
+    public void close() throws IOException {}
 
     @Override
     public final void emit(Object key, Object chunk) {

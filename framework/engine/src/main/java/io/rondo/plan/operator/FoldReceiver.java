@@ -45,8 +45,6 @@ final class FoldReceiver extends ChunkReceiver {
         host.received(0, 0);
     }
 
-    
-
     @Override
     void add(ByteView chunk) throws Exception {
         bucket.add(chunk);

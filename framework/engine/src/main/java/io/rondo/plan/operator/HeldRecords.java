@@ -19,7 +19,8 @@ final class HeldRecords {
     }
 
     /** @param partition the one that gets all records of this task */
-    static BatchSink sender(Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
+    static BatchSink sender(
+            Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
         Chunks chunks = new Chunks(schemaOf(layout));
         return batch -> {
             Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));

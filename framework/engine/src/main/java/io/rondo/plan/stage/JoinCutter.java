@@ -5,6 +5,7 @@ import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Places one join. The left side is streamed, and is the one that is estimated to be larger. The first of these that is
@@ -26,9 +27,12 @@ final class JoinCutter {
     private final JobSizes sizes;
     private final Optional<Layouts> layouts;
     private final Step step;
+    private final Set<StageDraft> lookups;
     private final int partitions;
 
-    JoinCutter(GraphDraft graph, JobSizes sizes, Optional<Layouts> layouts, Step step) {
+    /** @param lookups the stages that make the tables which the join's function asks */
+    JoinCutter(GraphDraft graph, JobSizes sizes, Optional<Layouts> layouts, Step step, Set<StageDraft> lookups) {
+        this.lookups = lookups;
         this.graph = graph;
         this.sizes = sizes;
         this.layouts = layouts;
@@ -47,18 +51,19 @@ final class JoinCutter {
     }
 
     private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
-        if (step.lookups().isEmpty()) { // otherwise it gets a new stage, which can wait for any lookup
-            if (canMergeInto(left, right, join.left())) {
-                return merge(join, left, right);
-            }
-            if (sizes.broadcastLimit() > 0
-                    && !join.type().keepsRight()
-                    && StageDraft.mayWait(left.stages(), right.stages())) {
-                return adaptive(join, left, right);
-            }
-            if (!join.type().filters() && canMergeInto(right, left, join.right())) {
-                return merge(join.swapped(), right, left);
-            }
+        // A new stage can wait for any lookup.
+        boolean asksNone = lookups.isEmpty();
+        if (asksNone && canMergeInto(left, right, join.left())) {
+            return merge(join, left, right);
+        }
+        if (sizes.broadcastLimit() > 0
+                && !join.type().keepsRight()
+                && StageDraft.mayWait(left.stages(), right.stages())
+                && (asksNone || (layouts.isPresent() && StageDraft.mayWait(left.stages(), lookups)))) {
+            return adaptive(join, left, right);
+        }
+        if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
+            return merge(join.swapped(), right, left);
         }
         return isUnsorted(join)
                 ? byBuckets(join, left, graph.sendInChunks(step, right, partitions))

@@ -62,8 +62,8 @@ final class StageCutter {
         } else if (action instanceof Action.Gather gather) {
             return gather(step, gather);
         } else if (action instanceof Action.Join join) {
-            PlacedOperator joined =
-                    new JoinCutter(graph, sizes, layouts, step).place(join, input(step, 0), input(step, 1));
+            PlacedOperator joined = new JoinCutter(graph, sizes, layouts, step, tables(step))
+                    .place(join, input(step, 0), input(step, 1));
             joined.await(tables(step));
             return joined;
         } else if (action instanceof Action.Broadcast broadcast) {
@@ -135,7 +135,8 @@ final class StageCutter {
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
             Codec<Object> codec = pairs.get(); // refuses records that cannot travel
-            boolean inChunks = !(step.action() instanceof Action.Gather) && layouts.flatMap(all -> all.before(step, 0)).isPresent();
+            boolean inChunks = !(step.action() instanceof Action.Gather)
+                    && layouts.flatMap(all -> all.before(step, 0)).isPresent();
             input = inChunks
                     ? graph.holdInChunks(step, input, heldPartitions(step, input))
                     : graph.hold(step, input, codec, heldPartitions(step, input));

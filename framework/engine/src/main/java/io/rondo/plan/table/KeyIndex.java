@@ -18,19 +18,12 @@ abstract class KeyIndex {
      * @param numbers gets the number of each one's key
      */
     static KeyIndex of(Shape shape, Column[] keys, int[] rows, int count, int[] numbers) {
-        if (count > 0 && !shape.isRecord() && shape.width() == 1 && keys[0].numbers != null) {
-            long min = Long.MAX_VALUE;
-            long max = Long.MIN_VALUE;
-            for (int i = 0; i < count; i++) {
-                min = Math.min(min, keys[0].numbers[rows[i]]);
-                max = Math.max(max, keys[0].numbers[rows[i]]);
-            }
-            long words = ((max - min) >>> WORD_SHIFT) + 1;
-            if (words <= 2L * count + FREE_WORDS) {
-                return new Dense(keys[0].numbers, rows, count, numbers, min, (int) words);
-            }
+        Dense dense = !shape.isRecord() && shape.width() == 1 ? Dense.of(keys[0], rows, count) : null;
+        if (dense == null) {
+            return new Hashed(shape, keys, rows, count, numbers);
         }
-        return new Hashed(shape, keys, rows, count, numbers);
+        dense.rank(keys[0].numbers, rows, count, numbers);
+        return dense;
     }
 
     /** The number of different keys. */
@@ -59,7 +52,22 @@ abstract class KeyIndex {
         /** The set bits before each word. */
         private final int[] ranks;
 
-        Dense(long[] keys, int[] rows, int count, int[] numbers, long min, int words) {
+        /** Null unless the column has numbers that lie close together. */
+        static Dense of(Column keys, int[] rows, int count) {
+            if (count == 0 || keys.numbers == null) {
+                return null;
+            }
+            long min = Long.MAX_VALUE;
+            long max = Long.MIN_VALUE;
+            for (int i = 0; i < count; i++) {
+                min = Math.min(min, keys.numbers[rows[i]]);
+                max = Math.max(max, keys.numbers[rows[i]]);
+            }
+            long words = ((max - min) >>> WORD_SHIFT) + 1;
+            return words <= 2L * count + FREE_WORDS ? new Dense(keys.numbers, rows, count, min, (int) words) : null;
+        }
+
+        private Dense(long[] keys, int[] rows, int count, long min, int words) {
             this.min = min;
             this.bits = new long[words + 1];
             this.ranks = new int[words + 1];
@@ -70,7 +78,6 @@ abstract class KeyIndex {
             for (int word = 0; word < words; word++) {
                 ranks[word + 1] = ranks[word] + Long.bitCount(bits[word]);
             }
-            rank(keys, rows, count, numbers);
         }
 
         @Override
@@ -80,7 +87,21 @@ abstract class KeyIndex {
 
         @Override
         int find(Column[] keys, int[] rows, int count, int[] matched, int[] numbers, long[] hashes) {
-            long[] wanted = keys[0].numbers;
+            int found = contained(keys[0].numbers, rows, count, matched);
+            if (keys[0].nulls != null) {
+                found = withoutNulls(keys[0].nulls, matched, found);
+            }
+            rank(keys[0].numbers, matched, found, numbers);
+            return found;
+        }
+
+        /** The part of its range that it has. */
+        double density() {
+            return size() / ((bits.length - 1.0) * Long.SIZE);
+        }
+
+        /** Lists the rows whose numbers it has, and returns how many these are. */
+        int contained(long[] wanted, int[] rows, int count, int[] matched) {
             int outside = bits.length - 1;
             int found = 0;
             for (int i = 0; i < count; i++) {
@@ -90,10 +111,6 @@ abstract class KeyIndex {
                 matched[found] = rows[i];
                 found += (int) (bits[word] >>> bit) & 1;
             }
-            if (keys[0].nulls != null) {
-                found = withoutNulls(keys[0].nulls, matched, found);
-            }
-            rank(wanted, matched, found, numbers);
             return found;
         }
 
@@ -107,7 +124,7 @@ abstract class KeyIndex {
             return kept;
         }
 
-        private void rank(long[] keys, int[] rows, int count, int[] numbers) {
+        void rank(long[] keys, int[] rows, int count, int[] numbers) {
             for (int i = 0; i < count; i++) {
                 long bit = keys[rows[i]] - min;
                 int word = (int) (bit >>> WORD_SHIFT);
@@ -118,12 +135,19 @@ abstract class KeyIndex {
 
     /** For all other keys: a hash table behind a filter with one bit for each hash, of which few are set. */
     private static final class Hashed extends KeyIndex {
+        private static final double SELECTIVE = 0.25;
+
         /** The filter has a word for so many keys, or fewer. */
         private static final int KEYS_PER_WORD = 4;
 
         private final Shape shape;
         private final KeyTable table;
         private final long[] filter;
+
+        /** The numbers of one component of a record, which spare most rows their hash; null if none would. */
+        private Dense component;
+
+        private int componentColumn;
 
         Hashed(Shape shape, Column[] keys, int[] rows, int count, int[] numbers) {
             this.shape = shape;
@@ -140,6 +164,13 @@ abstract class KeyIndex {
             for (int key = 0; key < table.size(); key++) {
                 filter[wordOf(table.hashOf(key))] |= 1L << table.hashOf(key);
             }
+            for (int i = 0; shape.isRecord() && i < shape.width() - 1 && component == null; i++) {
+                Dense dense = shape.columns().get(i).isPrimitive() ? Dense.of(keys[i], rows, count) : null;
+                if (dense != null && dense.size() > Long.SIZE && dense.density() < SELECTIVE) {
+                    component = dense;
+                    componentColumn = i;
+                }
+            }
         }
 
         private int wordOf(long hash) {
@@ -153,6 +184,18 @@ abstract class KeyIndex {
 
         @Override
         int find(Column[] keys, int[] rows, int count, int[] matched, int[] numbers, long[] hashes) {
+            return component == null
+                    ? search(keys, rows, count, matched, numbers, hashes)
+                    : search(
+                            keys,
+                            matched,
+                            component.contained(keys[componentColumn].numbers, rows, count, matched),
+                            matched,
+                            numbers,
+                            hashes);
+        }
+
+        private int search(Column[] keys, int[] rows, int count, int[] matched, int[] numbers, long[] hashes) {
             KeyHashes.hash(shape, keys, rows, count, hashes);
             int candidates = 0;
             for (int i = 0; i < count; i++) {

@@ -41,6 +41,8 @@ class TablesTest {
 
     record Compound(String text, Integer number) {}
 
+    record Numbers(int sparse, long other) {}
+
     record Row(Object key, Object value) {}
 
     /** Keys of one type, by their numbers. */
@@ -56,6 +58,7 @@ class TablesTest {
             new Keys(
                     String.class,
                     n -> Integer.toBinaryString(n).replace("0", "Aa").replace("1", "BB")),
+            new Keys(Numbers.class, n -> new Numbers(n / 2 * 10, n % 2)),
             new Keys(Compound.class, n -> new Compound(n % 3 == 0 ? null : "t" + n % 3, n < 3 ? null : n / 3)));
 
     @TempDir
