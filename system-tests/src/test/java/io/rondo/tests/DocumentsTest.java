@@ -49,7 +49,8 @@ class DocumentsTest {
     @BeforeAll
     static void read() throws IOException {
         Path root = TestSources.root();
-        for (Path directory : List.of(root, root.resolve("docs"), root.resolve("distribution"))) {
+        for (Path directory : List.of(
+                root, root.resolve("docs"), root.resolve("distribution"), root.resolve("examples/benchmarks"))) {
             for (Path document : files(directory, 1, ".md")) {
                 DOCUMENTS.put(document, Files.readString(document));
             }
