@@ -96,8 +96,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
 
     /**
      * At most so many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
-     * in their order; of others any, but the same in each run. Right after the sort, a count of up to 10,000 spares
-     * the sorting. All input is read in any case.
+     * in their order; of others any, but the same in each run. Right after the sort, a count of up to 1,000 spares
+     * the sorting, as {@link #bottom} does: so many records must fit into memory, and any of those that tie may be kept.
+     * All input is read in any case.
      *
      * @param count 0 or more
      */

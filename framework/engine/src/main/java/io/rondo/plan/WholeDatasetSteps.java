@@ -24,7 +24,7 @@ final class WholeDatasetSteps {
     private static final DataType VOID = DataType.of(Void.class);
 
     /** A larger limit of sorted records is taken from a real sort, which needs no memory for them. */
-    private static final int MAX_SELECTED = 10_000;
+    private static final int MAX_SELECTED = 1000;
 
     private WholeDatasetSteps() {}
 
@@ -128,7 +128,8 @@ final class WholeDatasetSteps {
             }
             if (last instanceof LastShuffle.ByKey sort
                     && sort.grouping().totalOrder()
-                    && sort.grouping().combiner() == null) {
+                    && sort.grouping().combiner() == null
+                    && !Decimals.occurIn(flow.keyType())) { // only a shuffle gives these their shortest form
                 return first("limit", sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType()));
             }
         }

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,11 +105,12 @@ class BatchesTest {
             String in = args.get(1);
             Dataset<?, ?> result = args.get(0).equals("checked")
                     ? plan.read(Csv.rows(in, Checked.class)).map(Checked::shop)
-                    : steps(args.get(0), plan.read(Csv.rows(in, Sale.class)));
+                    : steps(args.get(0), () -> plan.read(Csv.rows(in, Sale.class)));
             result.write(Text.table(args.get(2)));
         }
 
-        private static Dataset<?, ?> steps(String kind, Dataset<Long, Sale> sales) {
+        private static Dataset<?, ?> steps(String kind, Supplier<Dataset<Long, Sale>> again) {
+            Dataset<Long, Sale> sales = again.get();
             AtomicInteger waiting = new AtomicInteger();
             return switch (kind) {
                 case "counts" -> sales.groupBy(Sale::shop).count();
@@ -124,6 +126,14 @@ class BatchesTest {
                             .count()
                             .mapWithKey((shop, count) -> count / (shop - 21))
                             .distinct();
+                case "half an emoji" ->
+                    sales.filter(sale -> sale.id == 1)
+                            .join(
+                                    again.get().filter(sale -> sale.id == 2),
+                                    sale -> "😀".substring(0, 1),
+                                    sale -> "😀".substring(0, 1),
+                                    (one, other) -> other.id)
+                            .keyBy(id -> "id");
                 case "large" ->
                     sales.filter(sale -> sale.id <= 100)
                             .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
@@ -186,6 +196,11 @@ class BatchesTest {
         String message = failure("counts", cluster);
         assertTrue(message.contains("sales.csv cannot be read") && message.contains("line 2001"), message);
         assertTrue(message.contains("shop"), message);
+    }
+
+    @Test
+    void aKeyThatChangesInAShuffleStillFindsItsPartner(MiniCluster cluster) throws Exception {
+        assertEquals("id\t2\n", output("half an emoji", cluster));
     }
 
     @Test

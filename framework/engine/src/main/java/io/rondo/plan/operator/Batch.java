@@ -4,6 +4,7 @@ import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.loop.Shape;
 import io.rondo.plan.table.Schema;
+import io.rondo.plan.table.TextKeys;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -35,6 +36,11 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
 
     Column[] keys(Shape shape) throws IOException {
         return columns(keys, shape);
+    }
+
+    /** The keys as a table compares them. */
+    Column[] tableKeys(Shape shape) throws IOException {
+        return TextKeys.canonical(shape, keys(shape), rows, count);
     }
 
     Column[] values(Shape shape) throws IOException {

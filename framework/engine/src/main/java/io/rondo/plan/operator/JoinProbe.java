@@ -88,7 +88,7 @@ final class JoinProbe implements BatchSink {
 
     /** The rows of a batch that have a partner. */
     Batch matching(Batch batch) throws Exception {
-        Column[] keys = batch.keys(layout.left().keys());
+        Column[] keys = batch.tableKeys(layout.left().keys());
         return batch.withRows(matched, table.find(keys, batch.rows(), batch.count(), matched, numbers, hashes));
     }
 

@@ -43,7 +43,7 @@ final class JoinSender implements BatchSink {
 
     @Override
     public void accept(Batch batch) throws IOException {
-        Column[] keys = batch.keys(layout.keys());
+        Column[] keys = batch.tableKeys(layout.keys());
         Batch some = onlyKeys ? batch.withRows(kept, withoutRuns(keys, batch.rows(), batch.count())) : batch;
         int before = buffer.size();
         buffer.append(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());

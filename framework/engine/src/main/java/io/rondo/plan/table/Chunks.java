@@ -19,7 +19,7 @@ import java.util.Arrays;
  * chunk    rows column... padding:8
  * column   MISSING | VALUES values | NULLABLE isNull:byte... values          only numbers are NULLABLE
  * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
- * strings  (slot | SLOTS+slot delimited | form delimited)...                 short ones are repeated by their slot
+ * strings  (slot | SLOTS+slot delimited | NOT_KEPT delimited)...             short ones are repeated by their slot
  * others   delimited...
  * </pre>
  *
@@ -32,11 +32,10 @@ public final class Chunks {
     private static final int VALUES = 1;
     private static final int NULLABLE = 2;
 
-    /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with a form. */
+    /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with NOT_KEPT. */
     private static final int SLOTS = 64;
 
-    private static final int UTF_8 = 2 * SLOTS;
-    private static final int UTF_16 = UTF_8 + 1;
+    private static final int NOT_KEPT = 2 * SLOTS;
     private static final int SHORT_STRING = 32;
 
     private static final int DAY_BITS = 5;
@@ -151,27 +150,11 @@ public final class Chunks {
             return;
         }
         objectBytes += Schema.weigh(text);
-        if (text != null && hasSurrogates(text)) {
-            out.writeByte(UTF_16);
-            out.writeLength(text.length());
-            text.chars().forEach(out::writeLength);
-            return;
-        }
-        out.writeByte(isShort ? SLOTS + slot : UTF_8);
+        out.writeByte(isShort ? SLOTS + slot : NOT_KEPT);
         codec.write(text, out);
         if (isShort) {
             strings[slot] = text;
         }
-    }
-
-    /** Half a pair does not come back from UTF-8 as it was, and a key must equal one that has not travelled. */
-    private static boolean hasSurrogates(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Estimates the memory of the objects that all chunks so far will be decoded into. */
@@ -258,15 +241,9 @@ public final class Chunks {
         int first = in.bytes[in.position++] & 0xFF;
         if (first < SLOTS) {
             return strings[first];
-        } else if (first == UTF_16) {
-            char[] chars = new char[in.readLength()];
-            for (int i = 0; i < chars.length; i++) {
-                chars[i] = (char) in.readLength();
-            }
-            return new String(chars);
         }
         String text = (String) codec.read(in);
-        if (first < UTF_8) {
+        if (first < NOT_KEPT) {
             strings[first - SLOTS] = text;
         }
         return text;
