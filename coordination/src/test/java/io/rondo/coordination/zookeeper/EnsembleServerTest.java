@@ -1,5 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
+import static io.rondo.coordination.zookeeper.FreePorts.freePort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,12 +28,6 @@ class EnsembleServerTest {
 
     @TempDir
     Path directory;
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
-    }
 
     private static List<String> servers() throws IOException {
         List<String> servers = new ArrayList<>();

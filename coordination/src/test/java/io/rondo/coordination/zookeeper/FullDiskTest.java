@@ -1,13 +1,12 @@
 package io.rondo.coordination.zookeeper;
 
+import static io.rondo.coordination.zookeeper.FreePorts.freePort;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.rpc.Address;
 import io.rondo.coordination.RecordingCandidate;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +28,6 @@ class FullDiskTest {
 
     @TempDir
     Path directory;
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
-    }
 
     private static CompletableFuture<ZooKeeperCoordination> connect(String server) {
         return CompletableFuture.supplyAsync(
