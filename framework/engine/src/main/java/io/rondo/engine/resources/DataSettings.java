@@ -44,7 +44,8 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
      * bytes.
      */
     public DataSettings fixedBy(JobSizes sizes) {
-        return new DataSettings(memoryBytes, scratch, share, Math.max(MIN_ARENA, sizes.foldBuffer()), sizes.mergeWidth());
+        return new DataSettings(
+                memoryBytes, scratch, share, Math.max(MIN_ARENA, sizes.foldBuffer()), sizes.mergeWidth());
     }
 
     /** For one of the shuffles that a task sends. Two may have a whole arena each. */
