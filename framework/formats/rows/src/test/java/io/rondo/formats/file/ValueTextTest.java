@@ -21,7 +21,8 @@ class ValueTextTest {
 
     @Test
     void doublesHaveJavasText() {
-        for (double edge : new double[] {0, 1e-4, 1e-3, 2e-3, 1, 9_999_999.9999, 1e7, 1e23, Double.NaN}) {
+        for (double edge :
+                new double[] {0, 1e-4, 1e-3, 2e-3, 1, 9_999_999.9999, 1e7, Double.parseDouble("1e23"), Double.NaN}) {
             assertWrittenWithNeighbours(edge);
         }
         checkRandomDoubles(2000);
