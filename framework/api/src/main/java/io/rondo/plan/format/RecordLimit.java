@@ -1,0 +1,56 @@
+package io.rondo.plan.format;
+
+/**
+ * The size of the largest line, row or value of an input that a reader holds in memory. A format is opened with nothing
+ * but a file, and often by another format, so the thread that reads carries its job's limit.
+ */
+public record RecordLimit(int bytes) {
+    /** The largest limit, which leaves room for a line end in an array. */
+    public static final int MAX_BYTES = Integer.MAX_VALUE - 64;
+
+    private static final int MIB = 1 << 20;
+    private static final ThreadLocal<RecordLimit> OF_THREAD = new ThreadLocal<>();
+
+    /** Ends the use of a limit. */
+    public interface Use extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** @param setting the value of {@code rondo.max-record-size}; 0 for the limit that suits this process's heap */
+    public static RecordLimit of(long setting) {
+        return setting == 0 ? ofHeap(Runtime.getRuntime().maxMemory()) : atMost(setting);
+    }
+
+    /** The largest power of two below half of the heap: a buffer that doubles has no room to grow beyond it. */
+    static RecordLimit ofHeap(long heap) {
+        return atMost(Long.highestOneBit(heap / 2 - 1));
+    }
+
+    private static RecordLimit atMost(long bytes) {
+        return new RecordLimit((int) Math.min(MAX_BYTES, bytes));
+    }
+
+    /** The limit of the job for which this thread reads, or else that of the heap. */
+    public static RecordLimit current() {
+        RecordLimit limit = OF_THREAD.get();
+        return limit == null ? of(0) : limit;
+    }
+
+    /** Makes this the thread's {@linkplain #current current} limit. */
+    public Use use() {
+        RecordLimit before = OF_THREAD.get();
+        OF_THREAD.set(this);
+        return before == null ? OF_THREAD::remove : () -> OF_THREAD.set(before);
+    }
+
+    /**
+     * Words a refusal. It has no full stop, since the caller adds it, with the file and the place.
+     *
+     * @param what such as "the row"
+     */
+    public String exceededBy(String what) {
+        return what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes")
+                + ", the limit of rondo.max-record-size. If it is meant to be that long, raise the setting and the heap";
+    }
+}
