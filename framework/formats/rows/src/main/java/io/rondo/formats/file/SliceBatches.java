@@ -8,10 +8,23 @@ import java.util.BitSet;
 
 /**
  * What a format implements to be read in batches and record by record. The methods are those of {@link BatchReader},
- * and a field is a component of the record. They may throw any exception for bad data, and name its row with a
- * {@link BadRow}. A primitive's column may have nulls: {@link BatchedRows} refuses them.
+ * and a field is a component of the record. A primitive's column may have nulls: {@link BatchedRows} refuses them.
+ *
+ * <p>A problem that concerns one row alone goes to {@link BadRows}, and a job may set that row aside. For other bad
+ * data the methods throw any exception, and name its row with a {@link BadRow}; that always fails the job.
  */
 public interface SliceBatches extends Closeable {
+    /**
+     * Called once, before {@link #select}. A row that {@link #nextBatch} reports has a number of its own in the batch,
+     * and is not listed. One that {@link #decode} reports may have any value in the column.
+     */
+    default void reportTo(BadRows badRows) {}
+
+    /** False if {@link #decode} never reports a row for a field, which then need not be decoded to find bad rows. */
+    default boolean mayBeBad(int field) {
+        return true;
+    }
+
     /** Called once, before the first batch. */
     void select(BitSet fields);
 
@@ -38,4 +51,22 @@ public interface SliceBatches extends Closeable {
 
     /** Where a row of the batch is, for messages, such as "row 7". A failure without a row is put at row 0. */
     String place(int row);
+
+    /** The text of a row of the batch as the file has it, without its line end; null in a binary format. */
+    default String text(int row) {
+        return null;
+    }
+
+    /**
+     * The line in which a row of the batch begins, from 1, or its number in a binary format. The {@link #lines} of all
+     * slices before this one are to be added.
+     */
+    default long line(int row) {
+        return key(row) + 1;
+    }
+
+    /** After the last batch, the lines that belong to this slice, be they rows or not; 0 if {@link #line} has them. */
+    default long lines() {
+        return 0;
+    }
 }
