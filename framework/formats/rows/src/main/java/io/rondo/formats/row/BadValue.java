@@ -7,24 +7,55 @@ public final class BadValue extends IllegalArgumentException {
 
     private final String column;
     private final String problem;
+    private final boolean ambiguous;
 
     public BadValue(String problem) {
-        this("", problem, null);
+        this("", problem, null, false);
     }
 
     public BadValue(String problem, Throwable cause) {
-        this("", problem, cause);
+        this("", problem, cause, false);
     }
 
-    private BadValue(String column, String problem, Throwable cause) {
+    private BadValue(String column, String problem, Throwable cause, boolean ambiguous) {
         super(column.isEmpty() ? problem : "in column " + column + ", " + problem, cause);
         this.column = column;
         this.problem = problem;
+        this.ambiguous = ambiguous;
+    }
+
+    /** @param refusal what the parser has thrown */
+    static BadValue unfit(String text, ScalarType wanted, RuntimeException refusal) {
+        String problem = quoted(text) + " cannot be read as " + wanted;
+        return refusal instanceof UnfitText unfit && unfit.getMessage() != null
+                ? new BadValue("", problem + ". " + unfit.getMessage(), null, unfit.ambiguous)
+                : new BadValue(problem);
+    }
+
+    /** The path of the column; empty if the problem is not in one. */
+    public String column() {
+        return column;
+    }
+
+    /** The message without the column. */
+    public String problem() {
+        return problem;
+    }
+
+    /** Whether the value has several meanings. It is the program, and not the row, that must then change. */
+    public boolean isAmbiguous() {
+        return ambiguous;
+    }
+
+    /** There is no stack trace: the place in the file says more, and a job may set many rows aside. */
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+        return this;
     }
 
     /** The same problem within a column. Calls from the inside out give a path such as {@code address.zip}. */
     public BadValue in(String outer) {
-        return new BadValue(column.isEmpty() ? outer : outer + "." + column, problem, getCause());
+        return new BadValue(column.isEmpty() ? outer : outer + "." + column, problem, getCause(), ambiguous);
     }
 
     /** The data has another shape than the record, such as a list in the place of a number. */

@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.time.temporal.ChronoUnit;
 
 /** Says more about the column of a record's component. */
 @Retention(RetentionPolicy.RUNTIME)
@@ -14,4 +15,21 @@ public @interface Column {
 
     /** Whether an input may lack the column, as files do that are older than it. The component is then null. */
     boolean optional() default false;
+
+    /**
+     * The form in which inputs have the values as text. Outputs do not use it.
+     *
+     * <p>For a date or time, it has the letters of {@link java.time.format.DateTimeFormatter}, as in {@code d/M/yyyy
+     * H:mm}. Names are English, {@code yy} is a year from 2000, and ISO 8601 is still read.
+     *
+     * <p>For a number, it is {@code #,##0.00} or {@code #.##0,00}, and gives the decimal mark, not the number of digits.
+     * Text around it, as in {@code $#,##0.00}, is dropped from the values.
+     */
+    String pattern() default "";
+
+    /**
+     * What a number counts, from NANOS to DAYS: for a date or timestamp since 1970 in UTC, or for a Duration. The default
+     * stands for none.
+     */
+    ChronoUnit unit() default ChronoUnit.FOREVER;
 }

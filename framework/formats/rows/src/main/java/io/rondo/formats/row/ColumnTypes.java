@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Finds the column types of a record's components. */
 final class ColumnTypes {
@@ -54,37 +53,57 @@ final class ColumnTypes {
         if (digits != null && (digits.precision() < 1 || digits.scale() < 0 || digits.scale() > digits.precision())) {
             throw refusal(component, "needs a precision of 1 or more, and a scale from 0 to the precision.");
         }
+        DataType type = DataType.of(component.getGenericType(), bound);
+        if (component.getType() == Optional.class && !type.arguments().isEmpty()) {
+            type = type.arguments().get(0);
+        }
         return new RowType.Field(
                 column == null || column.value().isEmpty() ? component.getName() : column.value(),
                 component.getName(),
-                of(DataType.of(component.getGenericType(), bound), component.getType(), component, depth),
+                of(type, component.getType(), component, depth),
                 optional);
     }
 
     /** @param declared shows whether the type is primitive, which a DataType does not */
     private static ColumnType of(DataType type, Class<?> declared, RecordComponent component, int depth) {
         Class<?> raw = type.type();
-        Optional<Function<String, Object>> parser = TextParsers.of(raw);
+        Optional<TextParser> parser = TextParsers.of(raw);
         if (parser.isPresent()) {
-            return new ScalarType(
-                    declared.isPrimitive() ? declared : raw, parser.get(), component.getAnnotation(Decimal.class));
+            return scalar(declared.isPrimitive() ? declared : raw, parser.get(), component);
         } else if (raw.isRecord()) {
             return new RowType<>(raw, fields(type, depth + 1));
         } else if (raw.isArray()) {
             return new ListType(raw, of(DataType.of(raw.componentType()), raw.componentType(), component, depth));
         }
-        List<ColumnType> parts = type.arguments().stream()
-                .map(part -> of(part, part.type(), component, depth))
-                .toList();
+        List<DataType> parts = type.arguments();
         if ((raw == List.class || raw == Set.class) && !parts.isEmpty()) {
-            return new ListType(raw, parts.get(0));
-        } else if (raw == Map.class && !parts.isEmpty() && parts.get(0) instanceof ScalarType key) {
-            return new MapType(key, parts.get(1));
+            return new ListType(raw, of(parts.get(0), parts.get(0).type(), component, depth));
+        } else if (raw == Map.class && !parts.isEmpty()) {
+            Class<?> key = parts.get(0).type();
+            Optional<TextParser> keys = TextParsers.of(key);
+            if (keys.isPresent()) {
+                return new MapType(
+                        new ScalarType(key, keys.get(), component.getAnnotation(Decimal.class), null, true),
+                        of(parts.get(1), parts.get(1).type(), component, depth));
+            }
         }
         throw refusal(
                 component,
                 "holds " + type + ", which no column can. Use numbers, text, enums, times, UUID, byte[],"
                         + " or records, arrays, List, Set and Map of them.");
+    }
+
+    private static ScalarType scalar(Class<?> declared, TextParser parser, RecordComponent component) {
+        try {
+            return new ScalarType(
+                    declared,
+                    parser,
+                    component.getAnnotation(Decimal.class),
+                    component.getAnnotation(Column.class),
+                    false);
+        } catch (IllegalArgumentException e) {
+            throw refusal(component, e.getMessage());
+        }
     }
 
     private static IllegalPlan refusal(RecordComponent component, String problem) {

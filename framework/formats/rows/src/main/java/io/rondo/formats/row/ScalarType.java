@@ -10,11 +10,14 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
 
 /**
  * A type without parts. It converts what files and databases hold into its Java class; what does not fit is a
@@ -61,19 +64,41 @@ public final class ScalarType implements ColumnType {
             Map.entry(Instant.class, Kind.INSTANT),
             Map.entry(LocalDateTime.class, Kind.LOCAL_DATE_TIME));
 
+    /** How R, pandas, spreadsheets and databases print a missing value. A dash is not among them, since it may be 0. */
+    private static final Set<String> NO_VALUE =
+            Set.of("na", "n/a", "n.a.", "#n/a", "#na", "<na>", "nan", "nat", "null", "(null)", "none", "nil", "\\n");
+
     private final Class<?> declared;
     private final Class<?> javaClass;
     private final Kind kind;
-    private final Function<String, Object> parser;
+    private final String pattern;
+    private final TextParser parser;
+
+    /** The parser for the text of a value that is no text, to which a pattern of numbers does not apply. */
+    private final TextParser typedParser;
+
+    private final boolean isKey;
     private final int precision;
     private final int scale;
 
-    /** @param digits null for the default */
-    ScalarType(Class<?> declared, Function<String, Object> parser, Decimal digits) {
+    /**
+     * Throws an IllegalArgumentException if the column's pattern or unit does not suit the type.
+     *
+     * @param digits null for the default
+     * @param column null for the default
+     * @param isKey whether the values are keys of a map, for which no text means null
+     */
+    ScalarType(Class<?> declared, TextParser usual, Decimal digits, Column column, boolean isKey) {
         this.declared = declared;
         this.javaClass = DataType.of(declared).type();
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
-        this.parser = parser;
+        this.pattern = column == null ? "" : column.pattern();
+        this.isKey = isKey;
+        TextParser patterned = pattern.isEmpty() ? usual : DeclaredForms.withPattern(javaClass, pattern, usual);
+        this.parser = column == null || column.unit() == ChronoUnit.FOREVER
+                ? patterned
+                : DeclaredForms.withUnit(javaClass, column.unit(), patterned);
+        this.typedParser = Number.class.isAssignableFrom(javaClass) ? usual : parser;
         this.precision = digits == null ? DEFAULT_PRECISION : digits.precision();
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
     }
@@ -97,18 +122,45 @@ public final class ScalarType implements ColumnType {
         return scale;
     }
 
+    /** That of {@link Column#pattern}; empty if there is none. */
+    public String pattern() {
+        return pattern;
+    }
+
     @Override
     public boolean nullable() {
         return !declared.isPrimitive();
     }
 
-    /** Reads a value from text: times in ISO 8601 or as SQL prints them, bytes in Base64, enums by name. */
+    /**
+     * Reads a value from text in any form that has one meaning; bytes are in Base64, and enums go by name. Returns null
+     * for NA and its kin, if the type is a nullable one that cannot mean them as words.
+     */
     public Object parse(String text) {
+        return parse(text, NumberStyle.USUAL);
+    }
+
+    /** The same for a text whose decimal mark may be known. A {@link #pattern} wins over the style. */
+    public Object parse(String text, NumberStyle style) {
+        return parse(parser, text, style);
+    }
+
+    private Object parse(TextParser chosen, String text, NumberStyle style) {
+        String bare = kind == Kind.STRING || javaClass == Character.class ? text : TextParsers.stripped(text);
         try {
-            return parser.apply(kind == Kind.STRING || javaClass == Character.class ? text : text.strip());
+            return chosen.parse(bare, style);
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            throw BadValue.mismatch(BadValue.quoted(text), this);
+            if (meansNull(bare)) {
+                return null;
+            }
+            throw BadValue.unfit(text, this, e);
         }
+    }
+
+    private boolean meansNull(String text) {
+        boolean words =
+                javaClass.isEnum() || javaClass == Character.class || javaClass == ZoneId.class || kind == Kind.BYTES;
+        return nullable() && !isKey && (text.isEmpty() || (!words && NO_VALUE.contains(text.toLowerCase(Locale.ROOT))));
     }
 
     /** The text that {@link #parse} reads, for a value that is not null. */
@@ -133,7 +185,7 @@ public final class ScalarType implements ColumnType {
 
     /**
      * Converts a number, text, bytes, UUID or value of {@code java.time} into this type; null stays null. Only float
-     * and double round. Times without a zone are in UTC.
+     * and double round. Times without a zone are in UTC, and a timestamp at midnight is a date.
      */
     public Object convert(Object value) {
         if (value == null || value.getClass() == javaClass) {
@@ -148,10 +200,14 @@ public final class ScalarType implements ColumnType {
             return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
         } else if (value instanceof LocalDateTime time && kind == Kind.INSTANT) {
             return time.toInstant(ZoneOffset.UTC);
+        } else if (value instanceof LocalDateTime time
+                && kind == Kind.DATE
+                && time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+            return time.toLocalDate();
         } else if (value instanceof byte[] bytes) {
             return parse(Utf8.decode(bytes, 0, bytes.length));
-        } else if (value instanceof String text && kind == Kind.BYTES) {
-            return StoredValues.bytes(text);
+        } else if (value instanceof String text) {
+            return kind == Kind.BYTES ? StoredValues.bytes(text) : parse(text);
         }
         return throughText(value);
     }
@@ -172,7 +228,7 @@ public final class ScalarType implements ColumnType {
         if (kind == Kind.BYTES) {
             throw BadValue.mismatch(format(value), this);
         }
-        return parse(format(value));
+        return parse(typedParser, format(value), NumberStyle.POINT);
     }
 
     /** The digits of a decimal at this type's scale. A value that would have to be rounded is refused. */

@@ -1,19 +1,21 @@
 package io.rondo.formats.row;
 
+import static io.rondo.formats.row.UnfitText.require;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.MonthDay;
+import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Period;
 import java.time.Year;
-import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads each scalar type from text. */
 final class TextParsers {
@@ -30,66 +33,124 @@ final class TextParsers {
     /** The time to parse a number grows with the square of its length. This allows all that PostgreSQL holds. */
     private static final int MAX_DIGITS = 150_000;
 
+    private static final int LISTED_CONSTANTS = 20;
+
     private TextParsers() {}
 
     /** The parser for a class that is not primitive; empty if the class is no scalar type. */
-    static Optional<Function<String, Object>> of(Class<?> type) {
-        if (type.isEnum()) {
-            return Optional.of(constants(type));
+    static Optional<TextParser> of(Class<?> type) {
+        Function<String, Object> number = ofPlainNumbers(type);
+        if (number != null) {
+            boolean whole = type != Float.class && type != Double.class && type != BigDecimal.class;
+            return Optional.of((text, style) -> number.apply(NumberTexts.plain(text, style, whole)));
         }
-        Function<String, Object> parser =
-                switch (type.getTypeName()) {
-                    case "java.lang.String" -> text -> text;
-                    case "java.lang.Boolean" -> TextParsers::bool;
-                    case "java.lang.Character" -> TextParsers::character;
-                    // Some writers print whole numbers as 1.0 or 1e3.
-                    case "java.lang.Byte" -> text -> decimal(text).byteValueExact();
-                    case "java.lang.Short" -> text -> decimal(text).shortValueExact();
-                    case "java.lang.Integer" -> text -> decimal(text).intValueExact();
-                    case "java.lang.Long" -> text -> decimal(text).longValueExact();
-                    case "java.lang.Float" -> text -> inRange(Float.valueOf(floatingPoint(text)), text);
-                    case "java.lang.Double" -> text -> inRange(Double.valueOf(floatingPoint(text)), text);
-                    case "java.math.BigDecimal" -> TextParsers::decimal;
-                    case "java.math.BigInteger" -> TextParsers::bigInteger;
-                    case "byte[]" -> Base64.getDecoder()::decode;
-                    case "java.util.UUID" -> TextParsers::uuid;
-                    case "java.time.LocalDate" -> LocalDate::parse;
-                    case "java.time.LocalTime" -> LocalTime::parse;
-                    case "java.time.Instant" -> text -> timestamp(text).toInstant();
-                    case "java.time.LocalDateTime" ->
-                        text -> LocalDateTime.ofInstant(timestamp(text).toInstant(), ZoneOffset.UTC);
-                    case "java.time.OffsetDateTime" -> text -> timestamp(text).toOffsetDateTime();
-                    case "java.time.ZonedDateTime" -> TextParsers::timestamp;
-                    case "java.time.OffsetTime" -> OffsetTime::parse;
-                    case "java.time.Duration" -> Duration::parse;
-                    case "java.time.Period" -> Period::parse;
-                    case "java.time.Year" -> text -> Year.of(Integer.parseInt(text));
-                    case "java.time.YearMonth" -> YearMonth::parse;
-                    case "java.time.MonthDay" -> MonthDay::parse;
-                    case "java.time.ZoneId" -> ZoneId::of;
-                    case "java.time.ZoneOffset" -> ZoneOffset::of;
-                    default -> null;
-                };
-        return Optional.ofNullable(parser);
+        Function<String, Object> other = type.isEnum() ? constants(type) : ofOthers(type);
+        return other == null ? Optional.empty() : Optional.of((text, style) -> other.apply(text));
     }
 
+    private static Function<String, Object> ofPlainNumbers(Class<?> type) {
+        return switch (type.getTypeName()) {
+            // Some writers print whole numbers as 1.0 or 1e3.
+            case "java.lang.Byte" -> text -> decimal(text).byteValueExact();
+            case "java.lang.Short" -> text -> decimal(text).shortValueExact();
+            case "java.lang.Integer" -> text -> decimal(text).intValueExact();
+            case "java.lang.Long" -> text -> decimal(text).longValueExact();
+            case "java.lang.Float" -> text -> inRange(Float.valueOf(floatingPoint(text)), text);
+            case "java.lang.Double" -> text -> inRange(Double.valueOf(floatingPoint(text)), text);
+            case "java.math.BigDecimal" -> TextParsers::decimal;
+            case "java.math.BigInteger" -> TextParsers::bigInteger;
+            default -> null;
+        };
+    }
+
+    private static Function<String, Object> ofOthers(Class<?> type) {
+        return switch (type.getTypeName()) {
+            case "java.lang.String" -> text -> text;
+            case "java.lang.Boolean" -> TextParsers::bool;
+            case "java.lang.Character" -> TextParsers::character;
+            case "byte[]" -> Base64.getDecoder()::decode;
+            case "java.util.UUID" -> TextParsers::uuid;
+            case "java.time.LocalDate" -> TimeTexts::date;
+            case "java.time.LocalTime" -> TimeTexts::time;
+            case "java.time.Instant",
+                    "java.time.LocalDateTime",
+                    "java.time.OffsetDateTime",
+                    "java.time.ZonedDateTime" -> fromTimestamp(type).compose(TimeTexts::timestamp);
+            case "java.time.OffsetTime" -> OffsetTime::parse;
+            case "java.time.Duration" -> DurationTexts::parse;
+            case "java.time.Period" -> Period::parse;
+            case "java.time.Year" -> text -> Year.of(Integer.parseInt(text));
+            case "java.time.YearMonth" -> TimeTexts::month;
+            case "java.time.MonthDay" -> MonthDay::parse;
+            case "java.time.ZoneId" -> ZoneId::of;
+            case "java.time.ZoneOffset" -> ZoneOffset::of;
+            default -> null;
+        };
+    }
+
+    /** Converts a timestamp into a class; null unless that is one of dates or timestamps. */
+    static Function<ZonedDateTime, Object> fromTimestamp(Class<?> type) {
+        if (type == LocalDate.class) {
+            return TimeTexts::day;
+        } else if (type == Instant.class) {
+            return ZonedDateTime::toInstant;
+        } else if (type == LocalDateTime.class) {
+            return time -> LocalDateTime.ofInstant(time.toInstant(), ZoneOffset.UTC);
+        } else if (type == OffsetDateTime.class) {
+            return ZonedDateTime::toOffsetDateTime;
+        }
+        return type == ZonedDateTime.class ? time -> time : null;
+    }
+
+    /** The text without the white space around it, which may be the non-breaking kind of spreadsheets and web pages. */
+    static String stripped(String text) {
+        int start = 0;
+        int end = text.length();
+        while (start < end && isSpace(text.charAt(start))) {
+            start++;
+        }
+        while (end > start && isSpace(text.charAt(end - 1))) {
+            end--;
+        }
+        return text.substring(start, end);
+    }
+
+    private static boolean isSpace(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
+    }
+
+    /** An equal name wins. Otherwise "in progress" finds IN_PROGRESS, unless it would find another constant too. */
     private static Function<String, Object> constants(Class<?> type) {
         Map<String, Object> byName = new HashMap<>();
-        for (Object constant : type.getEnumConstants()) {
-            byName.put(((Enum<?>) constant).name(), constant);
+        Map<String, Optional<Object>> byLooseName = new HashMap<>();
+        Object[] constants = type.getEnumConstants();
+        for (Object constant : constants) {
+            String name = ((Enum<?>) constant).name();
+            byName.put(name, constant);
+            byLooseName.merge(loose(name), Optional.of(constant), (one, other) -> Optional.empty());
         }
+        String advice = Arrays.stream(constants)
+                .limit(LISTED_CONSTANTS)
+                .map(ScalarType::format)
+                .collect(Collectors.joining(
+                        ", ", "Its constants are ", constants.length > LISTED_CONSTANTS ? " and more" : ""));
         return text -> {
             Object constant = byName.get(text);
-            require(constant != null);
-            return constant;
+            return constant != null
+                    ? constant
+                    : byLooseName.getOrDefault(loose(text), Optional.empty()).orElseThrow(() -> new UnfitText(advice));
         };
+    }
+
+    private static String loose(String name) {
+        return name.toUpperCase(Locale.ROOT).replace(' ', '_').replace('-', '_');
     }
 
     private static boolean bool(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "t", "1" -> true;
-            case "false", "f", "0" -> false;
-            default -> throw new IllegalArgumentException();
+            case "true", "t", "yes", "y", "on", "1" -> true;
+            case "false", "f", "no", "n", "off", "0" -> false;
+            default -> throw new UnfitText("Write true or false, yes or no, 1 or 0");
         };
     }
 
@@ -100,14 +161,15 @@ final class TextParsers {
 
     /** Java reads 5d and 5f as numbers, and does not read inf and nan, which others write. */
     private static String floatingPoint(String text) {
-        if (text.isEmpty() || !Character.isLetter(text.charAt(text.length() - 1))) {
+        if (!text.isEmpty() && !Character.isLetter(text.charAt(text.length() - 1))) {
+            require(mayBeDecimal(text) || text.contains("0x") || text.contains("0X"));
             return text;
         }
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "nan", "-nan" -> "NaN";
             case "inf", "+inf", "infinity", "+infinity" -> "Infinity";
             case "-inf", "-infinity" -> "-Infinity";
-            default -> throw new IllegalArgumentException();
+            default -> throw new UnfitText(null);
         };
     }
 
@@ -117,9 +179,22 @@ final class TextParsers {
         return number;
     }
 
-    private static BigDecimal decimal(String text) {
-        require(text.length() <= MAX_DIGITS);
+    static BigDecimal decimal(String text) {
+        require(text.length() <= MAX_DIGITS && mayBeDecimal(text));
         return new BigDecimal(text);
+    }
+
+    /** Spares most bad texts the JDK's exception, whose stack trace takes longer than reading many rows. */
+    private static boolean mayBeDecimal(String text) {
+        boolean digits = false;
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isDigit(text.charAt(i))) {
+                digits = true;
+            } else if ("+-.eE".indexOf(text.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return digits;
     }
 
     private static BigInteger bigInteger(String text) {
@@ -132,28 +207,5 @@ final class TextParsers {
         UUID uuid = UUID.fromString(text);
         require(uuid.toString().equalsIgnoreCase(text)); // fromString takes one that was cut short
         return uuid;
-    }
-
-    private static ZonedDateTime timestamp(String text) {
-        String iso =
-                text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-").replace(' ', 'T');
-        int time = iso.indexOf('T');
-        if (time < 0) {
-            return LocalDate.parse(iso).atStartOfDay(ZoneOffset.UTC);
-        }
-        if (iso.endsWith("]")) {
-            return ZonedDateTime.parse(iso);
-        }
-        int offset = Math.max(iso.indexOf('Z', time), Math.max(iso.indexOf('+', time), iso.indexOf('-', time)));
-        return offset < 0
-                ? LocalDateTime.parse(iso).atZone(ZoneOffset.UTC)
-                : LocalDateTime.parse(iso.substring(0, offset)).atZone(ZoneOffset.of(iso.substring(offset)));
-    }
-
-    /** {@link ScalarType#parse} supplies the message. */
-    private static void require(boolean valid) {
-        if (!valid) {
-            throw new IllegalArgumentException();
-        }
     }
 }

@@ -14,10 +14,7 @@ final class PlainNumber {
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_NIBBLES = 0xF0F0F0F0F0F0F0F0L;
 
-    /** A point after the exclusive or that turns digits into their values. */
-    private static final int POINT = '.' ^ '0';
-
-    /** A bit that {@link #POINT} has, and no digit's value. */
+    /** After the exclusive or that turns digits into their values, points and commas have this bit, and no digit. */
     private static final long POINT_BITS = 0x10 * EACH_BYTE;
 
     private static final int FRACTION_BITS = 52;
@@ -29,9 +26,15 @@ final class PlainNumber {
         1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18
     };
 
+    private final char mark;
     private boolean negative;
     private long digits;
     private int scale;
+
+    /** @param mark what is read as the point: a point or a comma */
+    PlainNumber(char mark) {
+        this.mark = mark;
+    }
 
     /** Returns false if the text has another form. The array must go on for eight bytes after the text. */
     boolean read(byte[] bytes, int start, int end) {
@@ -54,7 +57,7 @@ final class PlainNumber {
         scale = 0;
         if (points != 0) {
             int shift = Long.numberOfTrailingZeros(points) & -Byte.SIZE;
-            if ((word >>> shift & 0xFF) != POINT || length == 1) {
+            if ((word >>> shift & 0xFF) != (mark ^ '0') || length == 1) {
                 return false;
             }
             word = (word & ~0xFFL << shift) | (word & (1L << shift) - 1) << Byte.SIZE;
@@ -74,7 +77,7 @@ final class PlainNumber {
             int digit = bytes[at] - '0';
             if (digit >= 0 && digit <= 9 && value <= MAX_PREFIX) {
                 value = value * 10 + digit;
-            } else if (bytes[at] == '.' && point < 0) {
+            } else if (bytes[at] == mark && point < 0) {
                 point = at;
             } else {
                 return false;

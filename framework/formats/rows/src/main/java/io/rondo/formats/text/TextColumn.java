@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.Utf8;
@@ -32,14 +33,32 @@ public final class TextColumn {
     private final Column column;
     private final Route route;
     private final long maxWhole;
-    private final PlainNumber number = new PlainNumber();
+    private final NumberStyle style;
+    private final PlainNumber number;
     private final ValueCache cache;
 
     /** @param columns how many columns are read beside each other */
     public TextColumn(ScalarType type, Column column, int columns) {
+        this(type, column, columns, NumberStyle.USUAL);
+    }
+
+    public TextColumn(ScalarType type, Column column, int columns, NumberStyle style) {
         this.type = type;
         this.column = column;
-        route = switch (type.kind()) {
+        this.style = style;
+        number = new PlainNumber(style == NumberStyle.COMMA ? ',' : '.');
+        route = hasPattern() ? Route.CACHED : route(type);
+        maxWhole = switch (type.kind()) {
+            case BYTE -> Byte.MAX_VALUE;
+            case SHORT -> Short.MAX_VALUE;
+            case INT -> Integer.MAX_VALUE;
+            default -> Long.MAX_VALUE;
+        };
+        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::parse, columns) : null;
+    }
+
+    private static Route route(ScalarType type) {
+        return switch (type.kind()) {
             case BYTE, SHORT, INT, LONG -> Route.WHOLE;
             case DOUBLE -> Route.DOUBLE;
             case FLOAT -> Route.FLOAT;
@@ -48,13 +67,10 @@ public final class TextColumn {
             case BYTES -> Route.NONE; // rows must not share an array
             default -> Route.CACHED;
         };
-        maxWhole = switch (type.kind()) {
-            case BYTE -> Byte.MAX_VALUE;
-            case SHORT -> Short.MAX_VALUE;
-            case INT -> Integer.MAX_VALUE;
-            default -> Long.MAX_VALUE;
-        };
-        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::parse, columns) : null;
+    }
+
+    public boolean hasPattern() {
+        return !type.pattern().isEmpty();
     }
 
     public boolean holdsBytes() {
@@ -91,15 +107,18 @@ public final class TextColumn {
     }
 
     private Object parse(byte[] bytes, int start, int end) {
-        Object value =
-                switch (type.kind()) {
-                    case STRING -> Utf8.decode(bytes, start, end - start);
-                    case TIME -> PlainTimes.time(bytes, start, end);
-                    case INSTANT -> PlainTimes.instant(bytes, start, end);
-                    case LOCAL_DATE_TIME -> inUtc(PlainTimes.instant(bytes, start, end));
-                    default -> null;
-                };
-        return value != null ? value : type.parse(Utf8.decode(bytes, start, end - start));
+        Object value = hasPattern() ? null : plain(bytes, start, end);
+        return value != null ? value : type.parse(Utf8.decode(bytes, start, end - start), style);
+    }
+
+    private Object plain(byte[] bytes, int start, int end) {
+        return switch (type.kind()) {
+            case STRING -> Utf8.decode(bytes, start, end - start);
+            case TIME -> PlainTimes.time(bytes, start, end);
+            case INSTANT -> PlainTimes.instant(bytes, start, end);
+            case LOCAL_DATE_TIME -> inUtc(PlainTimes.instant(bytes, start, end));
+            default -> null;
+        };
     }
 
     private static LocalDateTime inUtc(Instant time) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * hits as misses, and else turns itself off for good.
  */
 public final class ValueCache {
-    /** Makes a value, which is not null, from its text. */
+    /** Makes a value, or null, from its text. */
     public interface Parser {
         Object parse(byte[] bytes, int start, int end);
     }
