@@ -5,20 +5,32 @@ import io.rondo.api.Output;
 import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.json.JsonEncoding;
 import io.rondo.formats.json.JsonInput;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** JSON, one object a line. */
+/** JSON objects as rows. Outputs have one on each line. */
 public final class Json {
     private Json() {}
 
     /**
-     * Reads each row as a record whose components are named as the columns, keyed by its position in its file. A row
-     * that does not fit fails the job.
+     * Reads each object as a record whose components are named as its members, keyed by its position in its file. The
+     * objects may be on lines, in an array, or one after the other. A row that does not fit fails the job, as does a
+     * file in which no member matches a component.
      *
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
     public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
-        return new JsonInput<>(type).at(path);
+        return new JsonInput<>(type, List.of()).at(path);
+    }
+
+    /**
+     * Reads the objects below a member, such as {@code "results"} in {@code {"count": 2, "results": [...]}}.
+     *
+     * @param inner the names that lead on from there, if the rows lie deeper
+     */
+    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, String member, String... inner) {
+        return new JsonInput<>(type, Stream.concat(Stream.of(member), Stream.of(inner)).toList()).at(path);
     }
 
     /**

@@ -291,14 +291,6 @@ class AllFormatsTest {
                         .rows(format.input(Scalars.class)));
     }
 
-    @Test
-    void jsonMustHaveOneObjectALine() {
-        for (String text :
-                List.of("[{\"itemId\":1}]", "{\n\"itemId\":1}", "{\"itemId\":1}{\"itemId\":2}", "{\"itemId\":[[")) {
-            MemoryFile.text(text).assertRefused(Json.rows("in", Item.class), "one whole object");
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void columnsThatAFileLacksComeFromTheNamesOfItsDirectories(Format format) throws IOException {

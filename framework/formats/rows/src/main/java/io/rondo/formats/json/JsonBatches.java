@@ -1,172 +1,86 @@
 package io.rondo.formats.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.batch.Column;
-import io.rondo.plan.bytes.ByteScan;
-import io.rondo.plan.format.LineRuns;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.List;
 
 /**
- * Reads a slice of JSON lines. A parser costs as much to make as a line to parse, so one parser reads on through a run
- * of lines. A line that it does not find to be exactly one good object is read again by a parser of its own, whose
- * verdict counts.
+ * Reads a slice of a JSON file. Lines belong to the slice in which they begin. In a document, nothing tells where a row
+ * begins but all that comes before it, so the first slice reads it whole.
  */
 final class JsonBatches implements SliceBatches {
-    private static final String ONE_A_LINE = "Each line must be one whole object; jq -c converts other JSON";
-
-    // Python writes NaN without quotes. Strings need no limit, since the line is in memory already.
-    private final JsonFactory parsers = new JsonFactoryBuilder()
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .build())
-            .build();
     private final RowType<?> type;
-    private final LineRuns runs;
     private final boolean fromStart;
-    private final long[] positions = new long[Column.BATCH_ROWS];
-    private final long[] lines = new long[Column.BATCH_ROWS];
+
+    /** Null for a later slice of a document. */
+    private final JsonRows source;
+
     private JsonObjects objects;
-    private long linesRead;
+    private JsonRows.ObjectReader reader;
+    private BadRows badRows = (row, problem) -> {
+        throw new BadRow(row, problem);
+    };
 
-    /** The lines of the run that are still to be read are those from {@code next} to {@code end}. */
-    private byte[] bytes;
-
-    private int next;
-    private int end;
-
-    /** The position in the file of {@code bytes[0]}. */
-    private long position;
-
-    /** The parser for the rest of the run, and where it began; null if there is none yet. */
-    private JsonParser shared;
-
-    private int sharedStart;
-
-    JsonBatches(InputFile file, FileSlice slice, RowType<?> type) throws IOException {
+    /** @param members the path to the rows; empty if they are at the top */
+    JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members) throws IOException {
         this.type = type;
-        runs = new LineRuns(file, slice);
         fromStart = slice.start() == 0;
-        position = slice.start();
+        JsonFactory parsers = JsonText.parsers();
+        JsonHead head = members.isEmpty() ? new JsonHead(file, slice, parsers) : null;
+        boolean hasLines = head != null && head.hasLines();
+        if (fromStart) {
+            MemberSearch search = new MemberSearch(type, members);
+            if (head == null || !search.matchesIn(head)) {
+                try (JsonRows all = hasLines
+                        ? new LineRows(file, JsonText.whole(slice), parsers)
+                        : new DocumentRows(file, slice, members, parsers).withoutTexts()) {
+                    search.requireMatchIn(all);
+                }
+            }
+        }
+        source = hasLines
+                ? new LineRows(file, slice, parsers)
+                : fromStart ? new DocumentRows(file, slice, members, parsers) : null;
+    }
+
+    @Override
+    public void reportTo(BadRows taker) {
+        badRows = taker;
     }
 
     @Override
     public void select(BitSet fields) {
         objects = new JsonObjects(type, fields, Column.BATCH_ROWS);
+        reader = objects::read;
     }
 
     @Override
     public int nextBatch(int[] rows) throws IOException {
-        locate(0);
-        if (next == end && !nextRun()) {
+        if (source == null || !source.nextBatch()) {
             return -1;
         }
         objects.clear();
         int count = 0;
-        while (count < Column.BATCH_ROWS && next < end) {
-            locate(count);
+        for (int row = 0; row < Column.BATCH_ROWS; row++) {
             try {
-                if (readLine(count)) {
-                    rows[count] = count;
-                    count++;
+                if (!source.next(row, reader)) {
+                    break;
                 }
-            } catch (IOException | RuntimeException e) {
-                throw new BadRow(count, e);
+                rows[count++] = row;
+            } catch (BadValue e) {
+                badRows.add(row, e);
             }
         }
         return count;
-    }
-
-    /** Notes that a row is on the next line. */
-    private void locate(int row) {
-        positions[row] = position + next;
-        lines[row] = linesRead + 1;
-    }
-
-    private boolean nextRun() throws IOException {
-        dropSharedParser();
-        if (!runs.next()) {
-            return false;
-        }
-        ByteView run = runs.value();
-        bytes = run.bytes;
-        next = run.offset;
-        end = run.offset + run.length;
-        position = runs.key() - next;
-        return true;
-    }
-
-    /** Returns false if the line is blank. */
-    private boolean readLine(int row) throws IOException {
-        int start = next;
-        int feed = ByteScan.indexOf('\n', bytes, start, end);
-        int lineEnd = feed < 0 ? end : feed > start && bytes[feed - 1] == '\r' ? feed - 1 : feed;
-        next = feed < 0 ? end : feed + 1;
-        linesRead++;
-        int textEnd = lineEnd;
-        while (textEnd > start && (bytes[textEnd - 1] == ' ' || bytes[textEnd - 1] == '\t')) {
-            textEnd--;
-        }
-        return textEnd > start && (readOn(start, textEnd, row) || readAlone(start, lineEnd, row));
-    }
-
-    /** Whether the shared parser has found a good object that ends with the line's text. */
-    private boolean readOn(int start, int textEnd, int row) throws IOException {
-        try {
-            if (shared == null) {
-                shared = parsers.createParser(bytes, start, end - start);
-                sharedStart = start;
-            }
-            if (shared.nextToken() == JsonToken.START_OBJECT) {
-                objects.read(shared, row);
-                return sharedStart + shared.currentLocation().getByteOffset() == textEnd;
-            }
-            return false;
-        } catch (IOException | BadValue e) {
-            return false; // the parser may have strayed into other lines
-        }
-    }
-
-    private boolean readAlone(int start, int lineEnd, int row) throws IOException {
-        dropSharedParser();
-        try (JsonParser parser = parsers.createParser(bytes, start, lineEnd - start)) {
-            if (parser.nextToken() == null) {
-                return false;
-            }
-            if (!parser.isExpectedStartObjectToken()) {
-                throw new BadValue("the line is no object. " + ONE_A_LINE);
-            }
-            objects.read(parser, row);
-            if (parser.nextToken() != null) {
-                throw new BadValue("the line goes on after its object. " + ONE_A_LINE);
-            }
-            return true;
-        } catch (JsonProcessingException e) {
-            throw new BadValue(
-                    e.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "") + ". " + ONE_A_LINE, e);
-        }
-    }
-
-    private void dropSharedParser() throws IOException {
-        if (shared != null) {
-            shared.close();
-            shared = null;
-        }
     }
 
     @Override
@@ -179,23 +93,38 @@ final class JsonBatches implements SliceBatches {
 
     @Override
     public long key(int row) {
-        return positions[row];
+        return source.positions[row];
     }
 
     @Override
     public long offset(int row) {
-        return runs.decompresses() ? runs.offset() : positions[row];
+        return source.offsets[row];
     }
 
     @Override
     public String place(int row) {
-        return fromStart ? "line " + lines[row] : "byte " + offset(row);
+        return fromStart ? "line " + line(row) : "byte " + offset(row);
+    }
+
+    @Override
+    public String text(int row) {
+        return source.text(row);
+    }
+
+    @Override
+    public long line(int row) {
+        return source.lines[row];
+    }
+
+    @Override
+    public long lines() {
+        return source == null ? 0 : source.linesRead();
     }
 
     @Override
     public void close() throws IOException {
-        try (runs) {
-            dropSharedParser();
+        if (source != null) {
+            source.close();
         }
     }
 }

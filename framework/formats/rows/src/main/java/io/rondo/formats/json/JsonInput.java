@@ -6,16 +6,31 @@ import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.List;
 
-/** Reads files with one JSON object a line as records. */
+/** Reads JSON objects as records. */
 public final class JsonInput<R> extends RowInput<R> {
-    public JsonInput(Class<R> rows) {
+    private final List<String> members;
+
+    /** @param members the path to the rows; empty if they are at the top */
+    public JsonInput(Class<R> rows, List<String> members) {
         super("JSON", rows);
+        this.members = List.copyOf(members);
     }
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new JsonBatches(file, slice, columns);
+        return new JsonBatches(file, slice, columns, members);
+    }
+
+    @Override
+    public boolean splittable() {
+        return members.isEmpty();
+    }
+
+    @Override
+    public String name() {
+        return super.name() + (members.isEmpty() ? "" : " below " + members);
     }
 
     @Override

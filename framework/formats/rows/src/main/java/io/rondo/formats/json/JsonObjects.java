@@ -1,5 +1,7 @@
 package io.rondo.formats.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.formats.row.BadValue;
@@ -11,6 +13,8 @@ import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.text.TextColumn;
 import io.rondo.plan.batch.Column;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -28,6 +32,8 @@ final class JsonObjects {
     private static final int SHORT_TEXT = 40;
 
     private static final int MAX_KNOWN_NAMES = 1024;
+
+    private static final JsonFactory GENERATORS = new JsonFactory();
 
     private static final byte MISSING = 0;
     private static final byte BY_SIMILAR_NAME = 1;
@@ -78,7 +84,7 @@ final class JsonObjects {
         }
     }
 
-    /** Reads the object whose start is the current token. */
+    /** Reads the object whose start is the current token, to its end even if it throws {@link BadValue}. */
     void read(JsonParser parser, int row) throws IOException {
         Arrays.fill(found, MISSING);
         int depth = parser.getParsingContext().getNestingDepth();
@@ -131,7 +137,9 @@ final class JsonObjects {
             int length = copyShortText(parser);
             // A whole number is no text: it has no negative zero, and is no Base64.
             boolean whole = token == JsonToken.VALUE_NUMBER_INT;
-            if (length >= 0 && !(whole && (isNegativeZero() || texts[field].holdsBytes()))) {
+            boolean asText = !(whole && (isNegativeZero() || texts[field].holdsBytes()))
+                    && !(token.isNumeric() && texts[field].hasPattern());
+            if (length >= 0 && asText) {
                 texts[field].set(row, shortText, 0, length);
                 return;
             }
@@ -164,9 +172,9 @@ final class JsonObjects {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         } else if (token.isScalarValue() && wanted instanceof ScalarType scalar) {
-            return token == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER
-                    ? scalar.fromLong(parser.getLongValue())
-                    : scalar.parse(parser.getText());
+            return scalar(parser, scalar);
+        } else if (wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.STRING) {
+            return asText(parser);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
             return nested.computeIfAbsent(record, JsonObjects::ofSingleRecords).record(parser);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof MapType map) {
@@ -186,6 +194,42 @@ final class JsonObjects {
         throw BadValue.mismatch(
                 token.isScalarValue() ? "a single value" : token == JsonToken.START_ARRAY ? "an array" : "an object",
                 wanted);
+    }
+
+    private static Object scalar(JsonParser parser, ScalarType type) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+            return type.fromLong(parser.getLongValue());
+        } else if (token == JsonToken.VALUE_NUMBER_FLOAT && !type.pattern().isEmpty()) {
+            // JSON's own numbers have a point, whatever the pattern says of those in strings.
+            return type.convert(fraction(parser));
+        }
+        return type.parse(parser.getText());
+    }
+
+    /** A BigDecimal, or a Double if the number is not finite or its exponent is beyond a decimal's. */
+    static Object fraction(JsonParser parser) throws IOException {
+        try {
+            return new BigDecimal(parser.getText());
+        } catch (NumberFormatException e) {
+            return parser.getDoubleValue();
+        }
+    }
+
+    /** The array or object whose start is the current token, without white space. Numbers keep their digits. */
+    private static String asText(JsonParser parser) throws IOException {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator copy = GENERATORS.createGenerator(text)) {
+            copy.copyCurrentEvent(parser);
+            while (!copy.getOutputContext().inRoot()) {
+                if (parser.nextToken().isNumeric()) {
+                    copy.writeNumber(parser.getText());
+                } else {
+                    copy.copyCurrentEvent(parser);
+                }
+            }
+        }
+        return text.toString();
     }
 
     private static JsonObjects ofSingleRecords(RowType<?> type) {

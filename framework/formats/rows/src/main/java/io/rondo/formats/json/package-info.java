@@ -1,2 +1,2 @@
-/** Reads and writes JSON lines, with Jackson's streaming API. */
+/** Reads and writes JSON, with Jackson's streaming API. */
 package io.rondo.formats.json;

@@ -1,0 +1,191 @@
+package io.rondo.formats.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.row.BadValue;
+import io.rondo.plan.batch.Column;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Streams the objects of a whole file, however it is indented. They stand alone or in arrays, at the top or below a
+ * path of members. Broken syntax ends the file, since nothing then says where the next row begins.
+ */
+final class DocumentRows extends JsonRows {
+    /** A batch ends when its rows have so many bytes. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final List<String> members;
+    private final JsonText text;
+    private final RecordedText recorded;
+    private final JsonParser parser;
+
+    /** By row: where its recorded text ends, and that of the next begins; -1 if it has none. */
+    private final int[] ends = new int[Column.BATCH_ROWS];
+
+    /** The members beside those of the path, for the message if it leads nowhere. */
+    private final MemberNames others = new MemberNames();
+
+    /** How many objects around the rows are open. */
+    private int level;
+
+    private boolean foundPath;
+    private boolean keepsText = true;
+    private boolean ended;
+
+    /** What is thrown after the rows before it. */
+    private IOException broken;
+
+    DocumentRows(InputFile file, FileSlice slice, List<String> members, JsonFactory parsers) throws IOException {
+        this.members = members;
+        text = new JsonText(file, slice);
+        recorded = new RecordedText(text);
+        parser = parsers.createParser(recorded);
+        foundPath = members.isEmpty();
+    }
+
+    /** For a search of names, in which an object may be as large as the file. */
+    DocumentRows withoutTexts() {
+        keepsText = false;
+        return this;
+    }
+
+    @Override
+    boolean nextBatch() throws IOException {
+        recorded.clear();
+        locate(0, parser.currentLocation());
+        ends[0] = -1;
+        if (broken instanceof JsonProcessingException syntax) {
+            throw new BadValue(
+                    syntax instanceof JsonEOFException
+                            ? "it ends within a value, so it was cut short or is still being written"
+                            : JsonText.problem(syntax),
+                    syntax);
+        } else if (broken != null) {
+            throw broken;
+        } else if (ended && !foundPath && !others.isEmpty()) {
+            throw new BadValue("there is no member " + String.join(".", members) + " among " + others);
+        }
+        return !ended;
+    }
+
+    private void locate(int row, JsonLocation location) {
+        positions[row] = text.position(location.getByteOffset());
+        offsets[row] = text.offset(location.getByteOffset());
+        lines[row] = Integer.toUnsignedLong(location.getLineNr());
+    }
+
+    @Override
+    boolean next(int row, ObjectReader reader) {
+        try {
+            if (recorded.keptLength() >= BATCH_BYTES || !findRow()) {
+                return false;
+            }
+            JsonLocation start = parser.currentTokenLocation();
+            locate(row, start);
+            boolean records = keepsText && !isLiteral();
+            if (records) {
+                recorded.begin(start.getByteOffset());
+            }
+            BadValue bad = read(row, reader);
+            if (records) {
+                recorded.end(parser.currentLocation().getByteOffset());
+            } else if (keepsText) {
+                recorded.add(parser.getText());
+            }
+            ends[row] = recorded.keptLength();
+            if (bad != null) {
+                throw bad;
+            }
+            return true;
+        } catch (IOException e) {
+            broken = e;
+            return false;
+        }
+    }
+
+    /** The parser has already passed a number, true, false or null when it shows one. */
+    private boolean isLiteral() {
+        return parser.currentToken().isScalarValue() && parser.currentToken() != JsonToken.VALUE_STRING;
+    }
+
+    /** Returns the problem of the row, or null. */
+    private BadValue read(int row, ObjectReader reader) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.START_OBJECT) {
+            try {
+                reader.read(parser, row);
+                return null;
+            } catch (BadValue e) {
+                return e;
+            }
+        }
+        parser.skipChildren();
+        if (keepsText) {
+            parser.finishToken();
+        }
+        return new BadValue("the row is " + (token.isScalarValue() ? "a single value" : "an array") + ", and no object");
+    }
+
+    /** Moves to the first token of the next row; false at the end of the file. */
+    private boolean findRow() throws IOException {
+        for (JsonToken token; (token = parser.nextToken()) != null; ) {
+            boolean amongRows = level == members.size();
+            if (token == JsonToken.FIELD_NAME) {
+                followOrSkip(parser.currentName());
+            } else if (token == JsonToken.END_OBJECT) {
+                level--;
+            } else if (token == JsonToken.START_OBJECT && !amongRows) {
+                level++;
+            } else if (amongRows && isRow(token)) {
+                return true;
+            }
+        }
+        ended = true;
+        return false;
+    }
+
+    private void followOrSkip(String name) throws IOException {
+        if (name.equals(members.get(level - 1))) {
+            foundPath |= level == members.size();
+            return;
+        }
+        if (!foundPath) {
+            others.add(level == 1 ? name : String.join(".", members.subList(0, level - 1)) + "." + name);
+        }
+        parser.nextToken();
+        parser.skipChildren();
+    }
+
+    /** An array holds rows, and a null in its place none. Within that array, each value is meant to be a row. */
+    private boolean isRow(JsonToken token) {
+        return switch (token) {
+            case START_ARRAY -> parser.getParsingContext().getParent().inArray();
+            case VALUE_NULL -> parser.getParsingContext().inArray();
+            default -> token != JsonToken.END_ARRAY;
+        };
+    }
+
+    @Override
+    String text(int row) {
+        return ends[row] < 0 ? null : recorded.kept(row == 0 ? 0 : ends[row - 1], ends[row]);
+    }
+
+    @Override
+    long linesRead() {
+        return Integer.toUnsignedLong(parser.currentLocation().getLineNr());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (recorded) {
+            parser.close();
+        }
+    }
+}

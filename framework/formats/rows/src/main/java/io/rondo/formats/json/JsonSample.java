@@ -1,0 +1,159 @@
+package io.rondo.formats.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.row.BadValue;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The first rows of a JSON file, read without a record class.
+ *
+ * @param shape in words, such as "an array"
+ * @param members the path to the rows, if the file is one object around an array of objects; otherwise empty
+ * @param rows their values are null, Boolean, Long, BigInteger, BigDecimal, a Double that is not finite, String, List
+ *     and Map
+ */
+public record JsonSample(String shape, List<String> members, List<Map<String, Object>> rows) {
+    /** An object that is longer than this is taken for the only one of its file. */
+    private static final long ENVELOPE_BYTES = 1 << 22;
+
+    private static final int MAX_DEPTH = 4;
+    private static final int MAX_BAD_ROWS = 1000;
+
+    /** Leaves bad rows out. Throws {@link BadValue} if there are only such rows. */
+    public static JsonSample of(InputFile file, FileSlice slice, int maxRows) throws IOException {
+        JsonFactory parsers = JsonText.parsers();
+        List<String> members;
+        boolean array;
+        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+            array = begins(parser, JsonToken.START_ARRAY);
+            members = parser.currentToken() == JsonToken.START_OBJECT ? envelope(parser) : List.of();
+        }
+        boolean lines = members.isEmpty() && new JsonHead(file, slice, parsers).hasLines();
+        String shape = !members.isEmpty()
+                ? "an array below " + String.join(".", members)
+                : lines ? "one object a line" : array ? "an array" : "objects one after the other";
+        try (JsonRows source = lines
+                ? new LineRows(file, JsonText.whole(slice), parsers)
+                : new DocumentRows(file, slice, members, parsers)) {
+            return new JsonSample(shape, members, firstRows(source, maxRows));
+        }
+    }
+
+    private static boolean begins(JsonParser parser, JsonToken token) throws IOException {
+        try {
+            return parser.nextToken() == token;
+        } catch (JsonProcessingException e) {
+            return false; // the reader of the rows says what is wrong
+        }
+    }
+
+    /** The path of the array with the most objects, if the object that has just begun is the file's only one. */
+    private static List<String> envelope(JsonParser parser) throws IOException {
+        Map<List<String>, Integer> counts = new LinkedHashMap<>();
+        try {
+            if (countObjects(parser, List.of(), counts) && parser.nextToken() != null) {
+                return List.of();
+            }
+        } catch (JsonProcessingException e) {
+            return List.of();
+        }
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(List.of());
+    }
+
+    /** Returns false if it has stopped before the object's end. */
+    private static boolean countObjects(JsonParser parser, List<String> path, Map<List<String>, Integer> counts)
+            throws IOException {
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            List<String> inner = new ArrayList<>(path);
+            inner.add(name);
+            JsonToken token = parser.nextToken();
+            if (token == JsonToken.START_ARRAY) {
+                while (isNearStart(parser) && parser.nextToken() != JsonToken.END_ARRAY) {
+                    if (parser.currentToken() == JsonToken.START_OBJECT) {
+                        counts.merge(inner, 1, Integer::sum);
+                    }
+                    parser.skipChildren();
+                }
+            } else if (token == JsonToken.START_OBJECT && inner.size() < MAX_DEPTH) {
+                var unused = countObjects(parser, inner, counts);
+            } else {
+                parser.skipChildren();
+            }
+            if (!isNearStart(parser)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isNearStart(JsonParser parser) {
+        return parser.currentLocation().getByteOffset() < ENVELOPE_BYTES;
+    }
+
+    private static List<Map<String, Object>> firstRows(JsonRows source, int maxRows) throws IOException {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        Map<String, Object> current = new LinkedHashMap<>();
+        List<BadValue> problems = new ArrayList<>();
+        while (rows.size() < maxRows && problems.size() < MAX_BAD_ROWS && source.nextBatch()) {
+            for (boolean more = true; more && rows.size() < maxRows && problems.size() < MAX_BAD_ROWS; ) {
+                try {
+                    more = source.next(0, (parser, row) -> readInto(current, parser));
+                    if (more) {
+                        rows.add(new LinkedHashMap<>(current));
+                    }
+                } catch (BadValue e) {
+                    problems.add(e);
+                }
+            }
+        }
+        if (rows.isEmpty() && !problems.isEmpty()) {
+            throw problems.get(0);
+        }
+        return rows;
+    }
+
+    private static void readInto(Map<String, Object> object, JsonParser parser) throws IOException {
+        object.clear();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            object.put(name, value(parser));
+        }
+    }
+
+    private static Object value(JsonParser parser) throws IOException {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                Map<String, Object> object = new LinkedHashMap<>();
+                readInto(object, parser);
+                yield object;
+            }
+            case START_ARRAY -> {
+                List<Object> elements = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    elements.add(value(parser));
+                }
+                yield elements;
+            }
+            case VALUE_NUMBER_INT ->
+                parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+                        ? parser.getBigIntegerValue()
+                        : (Object) parser.getLongValue();
+            case VALUE_NUMBER_FLOAT -> JsonObjects.fraction(parser);
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> null;
+            default -> parser.getText();
+        };
+    }
+}

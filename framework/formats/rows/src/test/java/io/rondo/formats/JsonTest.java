@@ -1,0 +1,134 @@
+package io.rondo.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Input;
+import io.rondo.formats.json.JsonSample;
+import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The shapes of JSON files. In their texts, an apostrophe stands for a quote. */
+class JsonTest {
+    record Tree(Long age, String kind) {}
+
+    private static final Input<Long, Tree> TREES = Json.rows("in", Tree.class);
+    private static final Input<Long, Tree> BELOW = Json.rows("in", Tree.class, "park", "trees");
+    private static final List<Tree> TWO = List.of(new Tree(80L, "elm"), new Tree(5L, "yew"));
+    private static final String ELM = "{'age':80,'kind':'elm'}";
+    private static final String YEW = "{'age':5,'kind':'yew'}";
+
+    @Test
+    void eachShapeHasTheSameRowsWhereverItIsCut() throws IOException {
+        for (String text : List.of(
+                "[" + ELM + "," + YEW + "]",
+                "\n[\n  {\n    'age': 80,\n    'kind': 'elm'\n  },\n" + YEW + "\n]\n",
+                "{\r\n  'age': 80,\r\n  'kind': 'elm'\r\n}\r\n" + YEW + "\r\n",
+                ELM + "\n{'age':5,\n'kind':'yew'}\n",
+                ELM + YEW,
+                ELM + " " + YEW + "\n",
+                ELM + "\r" + YEW + "\r",
+                "[" + ELM + "]\n[]\n[" + YEW + "]\n",
+                "\uFEFF[" + ELM + "," + YEW + "]",
+                "\uFEFF" + ELM + "\n\uFEFF" + YEW + "\n")) {
+            assertEquals(TWO, file(text).rows(TREES), text);
+            assertEquals(TWO, file(text).rows(TREES.format(), 5), text);
+        }
+        assertEquals(List.of(), file("[]").rows(TREES));
+    }
+
+    @Test
+    void utf16IsRead() throws IOException {
+        String kind = "ë😀".repeat(6000);
+        String text = "{\"kind\":\"" + kind + "\"}\r\n";
+        for (byte[] bytes : List.of(text.getBytes(UTF_16), text.getBytes(UTF_16LE))) {
+            assertEquals(List.of(new Tree(null, kind)), new MemoryFile("wide", bytes).rows(TREES.format(), 9000));
+        }
+    }
+
+    @Test
+    void rowsAreReadBelowAMember() throws IOException {
+        String page = "{'trees':[{'age':1}],'park':{'size':[3],'trees':%s},'next':null}\n";
+        assertEquals(TWO, file(page.formatted("[" + ELM + "," + YEW + "]")).rows(BELOW));
+        assertEquals(
+                TWO,
+                file(page.formatted(ELM) + page.formatted("null") + "[" + page.formatted("[" + YEW + "]") + "]")
+                        .rows(BELOW));
+        assertEquals(List.of(), file(page.formatted("[]")).rows(BELOW));
+        file("{'park':{'Trees':[" + ELM + "]}}").assertRefused(BELOW, "no member park.trees among \"park.Trees\"");
+    }
+
+    @Test
+    void aFileInWhichNothingMatchesFails() throws IOException {
+        file("{'count':2,'park':{'trees':[" + ELM + "]}}")
+                .assertRefused(TREES, "Json.rows(path, Tree.class, \"park\", \"trees\")");
+        file("{'height':2}\n{'girth':1}\n").assertRefused(TREES, "among \"height\", \"girth\"");
+        file("{'age':{'0':80},'kind':{'0':'elm'}}").assertRefused(TREES, "orient=\"records\"");
+        assertThrows(UnreadableInput.class, () -> file("{'height':2}\n".repeat(3)).rows(TREES.format(), 4));
+        Tree none = new Tree(null, null);
+        assertEquals(
+                List.of(none, none, TWO.get(0)),
+                file("{'height':2}\n{'height':2}\n" + ELM).rows(TREES.format(), 4));
+        assertEquals(List.of(none), file("{}\n").rows(TREES));
+    }
+
+    @Test
+    void aStringTakesAnyValueAsItsText() throws IOException {
+        assertEquals(
+                List.of(new Tree(1L, "{\"a\":[1.50,\"é\",null]}")),
+                file("{'kind': {'a': [1.50, 'é', null]}, 'age': 1}").rows(TREES));
+    }
+
+    @Test
+    void brokenFilesAreRefusedAtTheirLine() {
+        file("[\n" + ELM + ",\n" + YEW).assertRefused(TREES, "line 3: it ends within a value");
+        file("[\n" + ELM + "\n" + YEW + "]").assertRefused(TREES, "line 3: Unexpected character");
+        file("[\n" + ELM + ",\n{'age':'old'}]").assertRefused(TREES, "line 3: in column age");
+        file("[\n[80,'elm']]").assertRefused(TREES, "line 2: the row is an array");
+        file("{'age':[[\n" + ELM + "\n" + YEW + "\n").assertRefused(TREES, "line 1: ");
+        file(ELM + "\n" + YEW + " x\n").assertRefused(TREES, "line 2: the line goes on");
+        file(ELM + "\n[" + YEW + "]\n").assertRefused(TREES, "one whole object");
+    }
+
+    @Test
+    void onlyARowOfADocumentMustFitTheMemory() throws IOException {
+        String many = "[" + (ELM + ",").repeat(3000) + YEW + "]";
+        try (var unused = new RecordLimit(1000).use()) {
+            assertEquals(3001, file(many).rows(TREES).size());
+            assertEquals(
+                    3001,
+                    file("{'other':" + many + ",'park':{'trees':" + many + "}}")
+                            .rows(BELOW)
+                            .size());
+            file("{'trees':" + many + "}").assertRefused(TREES, "Tree.class, \"trees\")");
+            file("{'age':1,'trees':" + many + "}").assertRefused(TREES, "rondo.max-record-size");
+        }
+    }
+
+    @Test
+    void aSampleFindsTheRowsWithoutARecord() throws IOException {
+        MemoryFile file = file("{'links':[{'to':1}],'park':{'trees':[{'a':1,'b':[0.50]},{'a':'x'},{}]}}");
+        assertEquals(
+                new JsonSample(
+                        "an array below park.trees",
+                        List.of("park", "trees"),
+                        List.of(Map.of("a", 1L, "b", List.of(new BigDecimal("0.50"))), Map.of("a", "x"))),
+                JsonSample.of(file, file.slice(0, file.bytes.length), 2));
+        MemoryFile lines = file("{'trees':[{}]}\n".repeat(2));
+        JsonSample sample = JsonSample.of(lines, lines.slice(0, lines.bytes.length), 5);
+        assertTrue(sample.members().isEmpty() && sample.rows().size() == 2, sample.toString());
+    }
+
+    private static MemoryFile file(String text) {
+        return new MemoryFile("a.json", text.replace('\'', '"').getBytes(UTF_8));
+    }
+}
