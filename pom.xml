@@ -72,6 +72,7 @@
     <assertj.version>3.12.2</assertj.version>
     <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
     <bouncycastle.version>1.87</bouncycastle.version>
+    <brotli.version>0.1.2</brotli.version>
     <commons-cli.version>1.9.0</commons-cli.version>
     <curator.version>5.9.0</curator.version>
     <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
@@ -484,6 +485,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>

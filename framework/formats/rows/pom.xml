@@ -13,7 +13,7 @@
 
   <artifactId>rondo-formats</artifactId>
   <name>rondo-formats</name>
-  <description>CSV, JSON lines, Avro and Parquet as inputs and outputs of records.</description>
+  <description>CSV, JSON, Avro and Parquet as inputs and outputs of records.</description>
 
   <dependencies>
     <dependency>
@@ -69,6 +69,10 @@
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.brotli</groupId>
+      <artifactId>dec</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>

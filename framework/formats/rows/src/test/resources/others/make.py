@@ -1,4 +1,5 @@
 """Writes the files of FilesOfOthersTest into the current directory. Needs duckdb, pyarrow and fastavro."""
+import struct
 from datetime import date, datetime, timezone
 from decimal import Decimal
 
@@ -48,3 +49,23 @@ rows = [{n: v for n, (_, v) in columns.items()}, dict.fromkeys(columns)]
 for name, part, codec in [("deflate", rows, "deflate"), ("xz", rows, "xz"), ("empty", [], "null")]:
     with open(f"fastavro-{name}.avro", "wb") as file:
         fastavro.writer(file, schema, part, codec=codec, sync_interval=1)
+
+odd = {
+    "nothing": pyarrow.nulls(1),
+    "empty": pyarrow.array([[]]),
+    "seconds": pyarrow.array([-90], pyarrow.duration("s")),
+    "nanos": pyarrow.array([[90]], pyarrow.list_(pyarrow.duration("ns"))),
+    "millis": pyarrow.array([90], pyarrow.duration("ms")),
+    "micros": pyarrow.array([90], pyarrow.duration("us")),
+}
+pyarrow.parquet.write_table(pyarrow.table(odd), "arrow-odd-types.parquet")
+
+db.sql("copy (select interval '1 day 1.5 seconds' as took, interval '14 months 3 days' as term) to 'duckdb-intervals.parquet'")
+interval = {"type": "fixed", "name": "I", "size": 12, "logicalType": "duration"}
+with open("fastavro-intervals.avro", "wb") as file:
+    fields = [{"name": "took", "type": interval}, {"name": "term", "type": dict(interval, name="J")}]
+    row = {"took": struct.pack("<3I", 0, 1, 1500), "term": struct.pack("<3I", 14, 3, 0)}
+    fastavro.writer(file, {"type": "record", "name": "Row", "fields": fields}, [row])
+
+with open("fastavro-null-rows.avro", "wb") as file:
+    fastavro.writer(file, ["null", columns["address"][0]], [{"zip_code": 7}, None, {"zip_code": 8}])

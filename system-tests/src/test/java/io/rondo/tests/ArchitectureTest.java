@@ -87,8 +87,8 @@ class ArchitectureTest {
             new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
             new Confinement(
-                    "Parquet and Snappy",
-                    List.of("org.apache.parquet..", "org.xerial.."),
+                    "Parquet, Snappy and Brotli",
+                    List.of("org.apache.parquet..", "org.xerial..", "org.brotli.."),
                     "io.rondo.formats.parquet.."),
             new Confinement(
                     "Hadoop",

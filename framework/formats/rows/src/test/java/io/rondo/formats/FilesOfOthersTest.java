@@ -1,14 +1,21 @@
 package io.rondo.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.plan.batch.BatchReader;
+import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Period;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +49,7 @@ class FilesOfOthersTest {
                 "duckdb.csv",
                 "arrow-int96-gzip.parquet",
                 "arrow-v2-lz4.parquet",
+                "arrow-brotli.parquet",
                 "fastavro-deflate.avro",
                 "fastavro-xz.avro"
             })
@@ -74,8 +82,31 @@ class FilesOfOthersTest {
     }
 
     @Test
-    void brotliIsRefusedByName() throws IOException {
-        file("arrow-brotli.parquet").assertRefused(Parquet.rows("in", Flat.class), "BROTLI");
+    void durationsHaveTheUnitOfArrowsSchema() throws IOException {
+        record Times(Duration seconds, Duration millis, List<Duration> nanos, Long micros) {}
+        assertEquals(
+                List.of(new Times(Duration.ofSeconds(-90), Duration.ofMillis(90), List.of(Duration.ofNanos(90)), 90L)),
+                rows("arrow-odd-types.parquet", Times.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"duckdb-intervals.parquet", "fastavro-intervals.avro"})
+    void anIntervalIsADurationOrAPeriod(String name) throws IOException {
+        record Lengths(Duration took, Period term) {}
+        record Inexact(Duration term) {}
+        assertEquals(
+                List.of(new Lengths(Duration.parse("P1DT1.5S"), Period.of(1, 2, 3))), rows(name, Lengths.class));
+        assertTrue(assertThrows(UnreadableInput.class, () -> rows(name, Inexact.class))
+                .getMessage()
+                .contains("14 months"));
+    }
+
+    @Test
+    void columnsOfOnlyNullsFitAnyType() throws IOException {
+        record Unknown(List<Address> nothing, List<Address> empty) {}
+        record Wrong(Address micros) {}
+        assertEquals(List.of(new Unknown(null, List.of())), rows("arrow-odd-types.parquet", Unknown.class));
+        file("arrow-odd-types.parquet").assertRefused(Parquet.rows("in", Wrong.class), "a single value cannot be read");
     }
 
     @Test

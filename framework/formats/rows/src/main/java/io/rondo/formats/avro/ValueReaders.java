@@ -4,6 +4,7 @@ import static io.rondo.formats.row.StoredValues.MICROS_PER_SECOND;
 import static io.rondo.formats.row.StoredValues.MILLIS_PER_SECOND;
 import static io.rondo.formats.row.StoredValues.NANOS_PER_SECOND;
 
+import io.rondo.formats.file.Intervals;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -23,7 +24,10 @@ import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.Decoder;
 
-/** Makes readers from a file's schema to a record's types. Classes that a schema names are never loaded. */
+/**
+ * Makes readers from a file's schema to a record's types. Classes that a schema names are never loaded. A reader that
+ * throws {@link BadValue} has passed its whole value, so that the next row can be read.
+ */
 final class ValueReaders {
     private ValueReaders() {}
 
@@ -43,11 +47,19 @@ final class ValueReaders {
             return list(of(schema.getElementType(), list.element()), list);
         } else if (stored == Schema.Type.MAP && type instanceof MapType map) {
             return map(map.key(), of(schema.getValueType(), map.value()));
+        } else if (type instanceof ScalarType scalar && isDuration(schema) && Intervals.suit(scalar)) {
+            return in -> Intervals.read(bytes(in, Intervals.BYTES), scalar);
         } else if (type instanceof ScalarType scalar) {
             ValueReader values = logical(schema, physical(schema, scalar));
             return in -> scalar.convert(values.read(in));
         }
         throw BadValue.mismatch(stored.getName(), type);
+    }
+
+    private static boolean isDuration(Schema schema) {
+        return schema.getType() == Schema.Type.FIXED
+                && schema.getFixedSize() == Intervals.BYTES
+                && "duration".equals(schema.getProp("logicalType"));
     }
 
     /** A branch of a union need not fit as long as no row takes it. */
@@ -56,6 +68,7 @@ final class ValueReaders {
             return of(schema, type);
         } catch (BadValue e) {
             return in -> {
+                GenericDatumReader.skip(schema, in);
                 throw e;
             };
         }
@@ -81,6 +94,7 @@ final class ValueReaders {
         }
         Object[] values = type.blankRow(positions);
         return in -> {
+            BadValue first = null;
             for (int i = 0; i < readers.length; i++) {
                 if (readers[i] == null) {
                     GenericDatumReader.skip(columns.get(i).schema(), in);
@@ -89,9 +103,10 @@ final class ValueReaders {
                 try {
                     values[targets[i]] = readers[i].read(in);
                 } catch (BadValue e) {
-                    throw e.in(columns.get(i).name());
+                    first = first != null ? first : e.in(columns.get(i).name());
                 }
             }
+            throwIfAny(first);
             return type.create(values);
         };
     }
@@ -99,11 +114,17 @@ final class ValueReaders {
     private static ValueReader list(ValueReader element, ListType type) {
         return in -> {
             List<Object> elements = new ArrayList<>();
+            BadValue first = null;
             for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
                 for (long i = 0; i < count; i++) {
-                    elements.add(element.read(in));
+                    try {
+                        elements.add(element.read(in));
+                    } catch (BadValue e) {
+                        first = first != null ? first : e;
+                    }
                 }
             }
+            throwIfAny(first);
             return type.create(elements);
         };
     }
@@ -111,13 +132,27 @@ final class ValueReaders {
     private static ValueReader map(ScalarType key, ValueReader value) {
         return in -> {
             Map<Object, Object> entries = new LinkedHashMap<>();
+            BadValue first = null;
             for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
                 for (long i = 0; i < count; i++) {
-                    entries.put(key.parse(in.readString()), value.read(in));
+                    try {
+                        String name = in.readString();
+                        Object entry = value.read(in);
+                        entries.put(key.parse(name), entry);
+                    } catch (BadValue e) {
+                        first = first != null ? first : e;
+                    }
                 }
             }
+            throwIfAny(first);
             return entries;
         };
+    }
+
+    static void throwIfAny(BadValue problem) {
+        if (problem != null) {
+            throw problem;
+        }
     }
 
     private static ValueReader physical(Schema schema, ScalarType wanted) {

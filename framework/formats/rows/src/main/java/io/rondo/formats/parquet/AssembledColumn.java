@@ -2,6 +2,8 @@ package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.plan.batch.Column;
 import java.util.List;
@@ -19,25 +21,29 @@ import org.apache.parquet.schema.MessageType;
 final class AssembledColumn extends RecordMaterializer<Object> implements ColumnReader, PageReadStore {
     private final InputFile file;
     private final SchemaNode stored;
+    private final BadRows badRows;
     private final Projection projection;
     private final MessageColumnIO columns;
     private Footer.RowGroup group;
     private RecordReader<Object> records;
     private long next;
     private Object value;
+    private BadValue problem;
 
-    private AssembledColumn(InputFile file, Footer footer, SchemaNode stored, ColumnType type) {
+    private AssembledColumn(InputFile file, Footer footer, SchemaNode stored, ColumnType type, BadRows badRows) {
         this.file = file;
         this.stored = stored;
-        projection = Projection.ofColumn(stored, type, assembled -> value = assembled);
+        this.badRows = badRows;
+        projection = Projection.ofColumn(
+                stored, type, assembled -> value = assembled, bad -> problem = problem != null ? problem : bad);
         columns = new ColumnIOFactory(footer.createdBy)
                 .getColumnIO(
                         new MessageType("row", projection.schema().asGroupType().getFields()));
     }
 
     /** Returns the interface, so that the JVM loads none of the library's classes to verify a caller. */
-    static ColumnReader of(InputFile file, Footer footer, SchemaNode stored, ColumnType type) {
-        return new AssembledColumn(file, footer, stored, type);
+    static ColumnReader of(InputFile file, Footer footer, SchemaNode stored, ColumnType type, BadRows badRows) {
+        return new AssembledColumn(file, footer, stored, type, badRows);
     }
 
     @Override
@@ -56,10 +62,16 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
             for (int i = 0; i < count; i++) {
                 for (; next <= first + rows[i]; next++) {
                     value = null;
+                    problem = null;
                     records.read();
                 }
                 target.set(rows[i], value);
+                if (problem != null) {
+                    badRows.add(rows[i], problem);
+                }
             }
+        } catch (BadRow e) {
+            throw new BadRow((int) Math.max(Integer.MIN_VALUE, next - first), e.getCause());
         } catch (RuntimeException e) {
             throw new BadRow((int) Math.max(Integer.MIN_VALUE, next - first), e);
         }

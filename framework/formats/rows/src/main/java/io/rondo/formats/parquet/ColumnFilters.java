@@ -35,8 +35,17 @@ final class ColumnFilters {
         return RowFilter.of(
                 field, (columns, rows, count) -> keepNulls(columns[field], wantsNull, rows, count), chunks -> {
                     ChunkStatistics chunk = chunks[field];
-                    return chunk == null || chunk.nulls() != (wantsNull ? 0 : chunk.values());
+                    return chunk == null
+                            || chunk.nulls() != (wantsNull ? 0 : chunk.values())
+                            || (wantsNull && mayBecomeNull(chunk.column(), row.classOf(field)));
                 });
+    }
+
+    /** The text NA is a null number, and NaN a null of any type that has no such value. */
+    private static boolean mayBecomeNull(SchemaNode column, Class<?> wanted) {
+        boolean floats = column.physical == Type.FLOAT || column.physical == Type.DOUBLE;
+        return wanted != String.class
+                && (column.holdsBytes() || (floats && wanted != Double.class && wanted != Float.class));
     }
 
     private static int keepNulls(Column column, boolean wantsNull, int[] rows, int count) {
@@ -194,11 +203,14 @@ final class ColumnFilters {
             raw = stored.length == Integer.BYTES ? (int) raw : raw;
         }
         try {
-            Object value = LogicalValues.of(column, raw, stored);
+            Object value = LogicalValues.of(column, raw, stored, type);
             if (value instanceof byte[] bytes) {
                 return type.kind() == ScalarType.Kind.STRING ? new TextKey(Utf8.decode(bytes, 0, bytes.length)) : null;
             }
-            boolean sameOrder = type.kind() != ScalarType.Kind.STRING && column.physical != Type.INT96;
+            boolean sameOrder = type.kind() != ScalarType.Kind.STRING
+                    && column.physical != Type.INT96
+                    && !column.interval
+                    && type.pattern().isEmpty();
             return sameOrder ? sortKey(type.convert(value)) : null;
         } catch (BadValue e) {
             return null; // reading the row that has the value reports it

@@ -10,6 +10,7 @@ import java.util.zip.GZIPInputStream;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.apache.parquet.format.CompressionCodec;
+import org.brotli.dec.BrotliInputStream;
 
 /**
  * The compressed bytes of a page. The library's own codecs are Hadoop's.
@@ -26,9 +27,9 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
         if (length == 0) {
             return;
         }
-        if (codec == null || codec == CompressionCodec.LZO || codec == CompressionCodec.BROTLI) {
+        if (codec == null || codec == CompressionCodec.LZO) {
             throw new BadValue((codec == null ? "an unknown compression" : "the compression " + codec)
-                    + " cannot be read. Write the file with snappy, zstd, gzip or lz4");
+                    + " cannot be read. Write the file with snappy, zstd, gzip, lz4 or brotli");
         } else if (codec == CompressionCodec.UNCOMPRESSED) {
             requireLength(storedLength);
         } else if (codec == CompressionCodec.SNAPPY) {
@@ -50,13 +51,21 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
                         codec == CompressionCodec.LZ4 && hasHadoopsFrames()
                                 ? unframe(target)
                                 : lz4().decompress(bytes, at, storedLength, target, 0, length));
-            case GZIP -> {
+            case GZIP, BROTLI -> {
+                InputStream stored = new ByteArrayInputStream(bytes, at, storedLength);
                 try (InputStream in =
-                        new GZIPInputStream(new ByteArrayInputStream(bytes, at, storedLength), GZIP_BUFFER)) {
+                        codec == CompressionCodec.GZIP ? new GZIPInputStream(stored, GZIP_BUFFER) : Brotli.open(stored)) {
                     requireLength(in.readNBytes(target, 0, length) + (in.read() < 0 ? 0L : 1L));
                 }
             }
             default -> throw new IllegalStateException(codec + " has not been checked");
+        }
+    }
+
+    /** A class of its own, so that the library is loaded only for such a page. */
+    private static final class Brotli {
+        static InputStream open(InputStream stored) throws IOException {
+            return new BrotliInputStream(stored);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
@@ -36,13 +37,17 @@ final class Conversion {
     private final SchemaNode column;
     private final ScalarType type;
     private final String path;
+    private final BadRows badRows;
     private final Shortcut shortcut;
     private final long min;
     private final long max;
     private final double divisor;
 
-    /** @param path names the column in messages */
-    Conversion(SchemaNode column, ScalarType type, String path) {
+    /**
+     * @param path names the column in messages
+     * @param badRows is told of the rows whose value does not fit, which get null
+     */
+    Conversion(SchemaNode column, ScalarType type, String path, BadRows badRows) {
         try {
             LogicalValues.check(column);
         } catch (BadValue e) {
@@ -51,6 +56,7 @@ final class Conversion {
         this.column = column;
         this.type = type;
         this.path = path;
+        this.badRows = badRows;
         shortcut = shortcut(column, type.kind());
         max = switch (type.kind()) {
             case BYTE -> Byte.MAX_VALUE;
@@ -95,12 +101,23 @@ final class Conversion {
     }
 
     /** @param raw as {@link Values} decodes it, with its {@code bytes} */
-    Object value(long raw, byte[] bytes) {
+    Object value(int row, long raw, byte[] bytes) {
+        try {
+            return value(raw, bytes);
+        } catch (BadValue e) {
+            badRows.add(row, e);
+            return null;
+        } catch (RuntimeException e) {
+            throw new BadRow(row, e);
+        }
+    }
+
+    private Object value(long raw, byte[] bytes) {
         if (shortcut == Shortcut.STRING) {
             return Utf8.decode(bytes, Values.start(raw), Values.length(raw));
         }
         try {
-            return type.convert(LogicalValues.of(column, raw, bytes));
+            return type.convert(LogicalValues.of(column, raw, bytes, type));
         } catch (BadValue e) {
             throw e.in(path);
         }
@@ -128,11 +145,7 @@ final class Conversion {
     }
 
     private void set(Column target, int row, long raw, byte[] bytes) {
-        try {
-            target.set(row, value(raw, bytes));
-        } catch (RuntimeException e) {
-            throw new BadRow(row, e);
-        }
+        target.set(row, value(row, raw, bytes));
     }
 
     private void checkRange(long[] raw, int[] rows, int from, int to, Column target) {

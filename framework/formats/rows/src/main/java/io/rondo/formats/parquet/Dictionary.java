@@ -1,6 +1,5 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.formats.file.BadRow;
 import java.io.IOException;
 import org.apache.parquet.format.Encoding;
 
@@ -97,12 +96,8 @@ final class Dictionary {
 
     private Object entry(Conversion conversion, int index, int row) {
         if (objects[index] == null) {
-            try {
-                Object value = conversion.value(raw[index], bytes);
-                objects[index] = raw.length <= MAX_INTERNED && value instanceof String text ? text.intern() : value;
-            } catch (RuntimeException e) {
-                throw new BadRow(row, e);
-            }
+            Object value = conversion.value(row, raw[index], bytes);
+            objects[index] = raw.length <= MAX_INTERNED && value instanceof String text ? text.intern() : value;
         }
         return objects[index];
     }

@@ -117,20 +117,20 @@ final class FlatColumn implements ColumnReader {
         } else if (target.objects != null) {
             dictionary.share(conversion, raw, rows, from, to, target.objects);
         } else {
-            unboxShared(raw, rows, from, to);
+            unboxShared(rows, from, to, target);
         }
     }
 
-    private void unboxShared(long[] numbers, int[] rows, int from, int to) {
+    private void unboxShared(int[] rows, int from, int to, Column target) {
         spareObjects = spareObjects != null ? spareObjects : new Object[Column.BATCH_ROWS];
         BadRow bad = null;
         try {
-            dictionary.share(conversion, numbers, rows, from, to, spareObjects);
+            dictionary.share(conversion, target.numbers, rows, from, to, spareObjects);
         } catch (BadRow e) {
             bad = e;
         }
         for (int i = from; i < to && (bad == null || rows[i] < bad.row()); i++) {
-            numbers[rows[i]] = Column.number(spareObjects[rows[i]]);
+            target.set(rows[i], spareObjects[rows[i]]);
         }
         if (bad != null) {
             throw bad;
@@ -252,7 +252,7 @@ final class FlatColumn implements ColumnReader {
                     Arrays.fill(nulls, false);
                     target.nulls = nulls;
                 }
-                markNulls(first, end);
+                markNulls(first, end, target.nulls);
             }
             return present;
         }
@@ -284,9 +284,9 @@ final class FlatColumn implements ColumnReader {
             }
         }
 
-        private void markNulls(int first, int end) {
+        private void markNulls(int first, int end, boolean[] marks) {
             for (int row = first; row < end; row++) {
-                nulls[row] = defined[row] == 0;
+                marks[row] = defined[row] == 0;
             }
         }
     }

@@ -147,6 +147,11 @@ final class Footer {
                         groups.add(readGroup(in));
                     }
                 }
+                case 5 -> {
+                    for (int count = in.list(); count > 0; count--) {
+                        readKeyValue(in);
+                    }
+                }
                 case 6 -> createdBy = in.string();
                 case 7 -> {
                     for (int leaf = 0, count = in.list(); leaf < count; leaf++) {
@@ -158,6 +163,19 @@ final class Footer {
         }
         if (schema == null || !hasGroups) {
             throw new IOException("the schema or the list of row groups is missing");
+        }
+    }
+
+    private void readKeyValue(ThriftReader in) throws IOException {
+        String key = "";
+        for (int id = in.field(0); id != END; id = in.field(id)) {
+            if (id == 1) {
+                key = in.string();
+            } else if (id == 2 && key.equals(ArrowDurations.KEY)) {
+                ArrowDurations.mark(in.binary(), leaves);
+            } else {
+                in.skip();
+            }
         }
     }
 

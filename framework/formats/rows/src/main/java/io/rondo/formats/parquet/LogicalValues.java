@@ -1,11 +1,14 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.formats.file.Intervals;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -42,6 +45,16 @@ final class LogicalValues {
         if (!fits) {
             throw new BadValue("the schema is damaged: " + column.physical + " cannot hold a " + column.meaning);
         }
+    }
+
+    /** The value for a type. Only some types take a number or bytes as a length of time. */
+    static Object of(SchemaNode column, long raw, byte[] bytes, ScalarType wanted) {
+        if (column.durationUnit != null && column.physical == Type.INT64 && wanted.javaClass() == Duration.class) {
+            return Duration.of(raw, column.durationUnit);
+        } else if (column.interval && column.holdsBytes() && column.width() == Intervals.BYTES && Intervals.suit(wanted)) {
+            return Intervals.read(copy(raw, bytes), wanted);
+        }
+        return of(column, raw, bytes);
     }
 
     /** Makes of a raw value, as {@link Values} decodes it, what {@code ScalarType.convert} takes. */

@@ -3,6 +3,7 @@ package io.rondo.formats.parquet;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.parquet.Footer.RowGroup;
 import io.rondo.formats.row.BadValue;
@@ -48,6 +49,12 @@ final class ParquetBatches implements SliceBatches {
     /** The fields that the filter has had decoded for the whole batch. */
     private final BitSet tested;
 
+    /** The rows of the batch that have been reported. */
+    private final BitSet bad = new BitSet();
+
+    private BadRows badRows = (row, problem) -> {
+        throw new BadRow(row, problem);
+    };
     private int nextGroup;
     private RowGroup group;
     private int batchRows;
@@ -85,9 +92,19 @@ final class ParquetBatches implements SliceBatches {
 
     private ColumnReader reader(SchemaNode column, ColumnType wanted) {
         if (column.isColumn() && !column.isRepeated() && wanted instanceof ScalarType scalar && !pagesDepend(column)) {
-            return new FlatColumn(file, column, new Conversion(column, scalar, column.name));
+            return new FlatColumn(file, column, new Conversion(column, scalar, column.name, this::report));
         }
-        return AssembledColumn.of(file, footer, column, wanted);
+        return AssembledColumn.of(file, footer, column, wanted, this::report);
+    }
+
+    private void report(int row, BadValue problem) {
+        bad.set(row);
+        badRows.add(row, problem);
+    }
+
+    @Override
+    public void reportTo(BadRows taker) {
+        badRows = taker;
     }
 
     /** Old writers let a page's first value share bytes with the page before it (PARQUET-246). The library knows which. */
@@ -123,6 +140,7 @@ final class ParquetBatches implements SliceBatches {
             return -1;
         }
         int count = (int) Math.min(batchRows, groupEnd - batchStart);
+        bad.clear();
         System.arraycopy(ALL_ROWS, 0, rows, 0, count);
         for (int field = tested.nextSetBit(0); field >= 0; field = tested.nextSetBit(field + 1)) {
             try {
@@ -133,7 +151,18 @@ final class ParquetBatches implements SliceBatches {
             }
         }
         batchEnd = batchStart + count;
-        return tested.isEmpty() ? count : filter.rows().keep(columns, rows, count);
+        return tested.isEmpty() ? count : filter.rows().keep(columns, rows, withoutBad(rows, count));
+    }
+
+    private int withoutBad(int[] rows, int count) {
+        if (bad.isEmpty()) {
+            return count;
+        }
+        int kept = 0;
+        for (int row = bad.nextClearBit(0); row < count; row = bad.nextClearBit(row + 1)) {
+            rows[kept++] = row;
+        }
+        return kept;
     }
 
     private boolean nextGroup() throws IOException {

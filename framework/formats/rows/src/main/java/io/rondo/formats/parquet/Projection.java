@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
 import org.apache.parquet.schema.GroupType;
@@ -25,36 +26,67 @@ import org.apache.parquet.schema.Type.Repetition;
 
 /** The part of a file's schema that a type needs, and the converter that assembles its values. */
 record Projection(Type schema, Converter converter) {
-    /** The projection of rows onto one of their columns. {@code target} gets its value, unless that is null. */
-    static Projection ofColumn(SchemaNode stored, ColumnType type, Consumer<Object> target) {
+    /**
+     * A value that does not fit becomes null and is reported, since the library cannot go on after an exception.
+     *
+     * @param path names the column in messages
+     */
+    private record Place(String path, Consumer<BadValue> problems) {
+        Place below(String name) {
+            return new Place(path + "." + name, problems);
+        }
+
+        Object attempt(Supplier<Object> step) {
+            try {
+                return step.get();
+            } catch (BadValue e) {
+                problems.accept(e.in(path));
+                return null;
+            }
+        }
+    }
+
+    /**
+     * The projection of rows onto one of their columns.
+     *
+     * @param target gets the column's value, unless that is null
+     * @param problems gets those of the row that is being assembled
+     */
+    static Projection ofColumn(
+            SchemaNode stored, ColumnType type, Consumer<Object> target, Consumer<BadValue> problems) {
         List<Runnable> atEnd = new ArrayList<>();
-        Projection column = field(stored, type, stored.name, target, atEnd);
+        Projection column = field(stored, type, new Place(stored.name, problems), target, atEnd);
         return group(stored, List.of(column), () -> {}, () -> atEnd.forEach(Runnable::run));
     }
 
-    /** @param path names the column in messages */
-    private static Projection of(SchemaNode stored, ColumnType type, String path, Consumer<Object> target) {
+    private static Projection of(SchemaNode stored, ColumnType type, Place place, Consumer<Object> target) {
         boolean isList = stored.meaning == Meaning.LIST;
         boolean isMap = stored.meaning == Meaning.MAP;
         if (stored.isColumn()) {
             if (type instanceof ScalarType scalar) {
-                return new Projection(
-                        primitive(stored), new ScalarConverter(stored, new Conversion(stored, scalar, path), target));
+                var conversion =
+                        new Conversion(stored, scalar, place.path(), (row, bad) -> place.problems().accept(bad));
+                return new Projection(primitive(stored), new ScalarConverter(stored, conversion, target));
             }
-            throw BadValue.mismatch("a single value", type).in(path);
+            BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());
+            if (stored.repetition != FieldRepetitionType.OPTIONAL) {
+                throw mismatch;
+            }
+            // A writer that has seen only nulls cannot know that they stand for records or lists.
+            return asText(stored, value -> place.problems().accept(mismatch));
         } else if (isList && type instanceof ListType list) {
-            return list(stored, list, path, target);
+            return list(stored, list, place, target);
         } else if (isMap && type instanceof MapType map) {
-            return map(stored, map, path, target);
+            return map(stored, map, place, target);
         } else if (!isList && !isMap && type instanceof RowType<?> row) {
-            return fields(stored, row, path, values -> target.accept(in(path, () -> row.create(values))));
+            return fields(stored, row, place, values -> target.accept(place.attempt(() -> row.create(values))));
         }
         throw BadValue.mismatch(isList ? "a list" : isMap ? "a map" : "a struct", type)
-                .in(path);
+                .in(place.path());
     }
 
-    private static Projection fields(SchemaNode stored, RowType<?> type, String path, Consumer<Object[]> target) {
-        int[] positions = in(path, () -> type.positionsIn(stored.childNames()));
+    private static Projection fields(SchemaNode stored, RowType<?> type, Place place, Consumer<Object[]> target) {
+        int[] positions = positions(stored, type, place);
         Object[] blank = type.blankRow(positions);
         Object[] values = new Object[positions.length];
         Map<Integer, Projection> parts = new TreeMap<>();
@@ -70,7 +102,7 @@ record Projection(Type schema, Converter converter) {
                     field(
                             column,
                             type.fields().get(i).type(),
-                            path + "." + column.name,
+                            place.below(column.name),
                             value -> values[field] = value,
                             bareLists));
         }
@@ -86,38 +118,42 @@ record Projection(Type schema, Converter converter) {
 
     /** @param atEnd gets what must run at the end of the group around the field */
     private static Projection field(
-            SchemaNode stored, ColumnType type, String path, Consumer<Object> target, List<Runnable> atEnd) {
+            SchemaNode stored, ColumnType type, Place place, Consumer<Object> target, List<Runnable> atEnd) {
         if (!stored.isRepeated()) {
-            return of(stored, type, path, target);
+            return of(stored, type, place, target);
         } else if (type instanceof ListType list) { // protobuf's lists have no group around them
             List<Object> elements = new ArrayList<>();
-            atEnd.add(() -> target.accept(take(elements, list, path)));
-            return of(stored, list.element(), path, elements::add);
+            atEnd.add(() -> target.accept(take(elements, list, place)));
+            return of(stored, list.element(), place, elements::add);
         }
-        throw BadValue.mismatch("a list", type).in(path);
+        throw BadValue.mismatch("a list", type).in(place.path());
     }
 
     /** Some column must be read to learn whether a struct is null, even if the record wants none of them. */
     private static Projection ignored(SchemaNode stored) {
         if (stored.isColumn()) {
-            record AnyValue(String text) {}
-            return of(stored, RowType.of(AnyValue.class).fields().get(0).type(), stored.name, value -> {});
+            return asText(stored, value -> {});
         }
         return group(stored, List.of(ignored(stored.children.get(0))), () -> {}, () -> {});
     }
 
-    private static Projection list(SchemaNode stored, ListType type, String path, Consumer<Object> target) {
+    private static Projection asText(SchemaNode column, Consumer<Object> target) {
+        record AnyValue(String text) {}
+        return of(column, RowType.of(AnyValue.class).fields().get(0).type(), new Place(column.name, bad -> {}), target);
+    }
+
+    private static Projection list(SchemaNode stored, ListType type, Place place, Consumer<Object> target) {
         List<Object> elements = new ArrayList<>();
         SchemaNode repeated = stored.children.get(0);
         Projection each;
         if (isElement(repeated, stored.name)) {
-            each = of(repeated, type.element(), path, elements::add);
+            each = of(repeated, type.element(), place, elements::add);
         } else {
             Projection element = of(
-                    repeated.children.get(0), type.element(), path, value -> elements.set(elements.size() - 1, value));
+                    repeated.children.get(0), type.element(), place, value -> elements.set(elements.size() - 1, value));
             each = group(repeated, List.of(element), () -> elements.add(null), () -> {});
         }
-        return group(stored, List.of(each), () -> {}, () -> target.accept(take(elements, type, path)));
+        return group(stored, List.of(each), () -> {}, () -> target.accept(take(elements, type, place)));
     }
 
     /** Older lists have two levels, not three. These are the rules of the format's LogicalTypes.md. */
@@ -129,20 +165,20 @@ record Projection(Type schema, Converter converter) {
                 || repeated.name.equals(list + "_tuple");
     }
 
-    private static Object take(List<Object> elements, ListType type, String path) {
+    private static Object take(List<Object> elements, ListType type, Place place) {
         List<Object> taken = new ArrayList<>(elements);
         elements.clear();
-        return in(path, () -> type.create(taken));
+        return place.attempt(() -> type.create(taken));
     }
 
-    private static Projection map(SchemaNode stored, MapType type, String path, Consumer<Object> target) {
+    private static Projection map(SchemaNode stored, MapType type, Place place, Consumer<Object> target) {
         SchemaNode repeated = stored.children.get(0);
         Map<Object, Object> entries = new LinkedHashMap<>();
         Object[] entry = new Object[2];
         List<Projection> parts = new ArrayList<>();
-        parts.add(of(repeated.children.get(0), type.key(), path, key -> entry[0] = key));
+        parts.add(of(repeated.children.get(0), type.key(), place, key -> entry[0] = key));
         if (repeated.children.size() > 1) {
-            parts.add(of(repeated.children.get(1), type.value(), path, value -> entry[1] = value));
+            parts.add(of(repeated.children.get(1), type.value(), place, value -> entry[1] = value));
         }
         Projection each = group(repeated, parts, () -> Arrays.fill(entry, null), () -> entries.put(entry[0], entry[1]));
         return group(stored, List.of(each), entries::clear, () -> target.accept(new LinkedHashMap<>(entries)));
@@ -185,11 +221,11 @@ record Projection(Type schema, Converter converter) {
         return Repetition.valueOf(stored.repetition.name());
     }
 
-    private static <T> T in(String path, Supplier<T> step) {
+    private static int[] positions(SchemaNode stored, RowType<?> type, Place place) {
         try {
-            return step.get();
+            return type.positionsIn(stored.childNames());
         } catch (BadValue e) {
-            throw e.in(path);
+            throw e.in(place.path());
         }
     }
 }

@@ -23,7 +23,7 @@ final class ScalarConverter extends PrimitiveConverter {
     }
 
     private Object convert(Binary stored) {
-        return conversion.value(Values.span(0, stored.length()), stored.getBytesUnsafe());
+        return conversion.value(0, Values.span(0, stored.length()), stored.getBytesUnsafe());
     }
 
     @Override
@@ -72,6 +72,6 @@ final class ScalarConverter extends PrimitiveConverter {
 
     @Override
     public void addLong(long value) {
-        target.accept(conversion.value(value, null));
+        target.accept(conversion.value(0, value, null));
     }
 }

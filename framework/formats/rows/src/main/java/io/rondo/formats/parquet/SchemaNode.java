@@ -4,6 +4,7 @@ import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.formats.row.StoredValues;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.format.ConvertedType;
@@ -44,6 +45,12 @@ final class SchemaNode {
     long perSecond;
 
     boolean utc = true;
+
+    /** Whether the bytes are months, days and milliseconds. */
+    boolean interval;
+
+    /** What the numbers count if Arrow has written them as durations; otherwise null. */
+    ChronoUnit durationUnit;
 
     /** The place of a column's chunk in each row group. */
     int leaf;
@@ -97,6 +104,7 @@ final class SchemaNode {
         if (converted == null) {
             return;
         }
+        interval = converted == ConvertedType.INTERVAL;
         meaning = switch (converted) {
             case LIST -> Meaning.LIST;
             case MAP, MAP_KEY_VALUE -> Meaning.MAP;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
@@ -40,9 +41,9 @@ class TextColumnTest {
         assertLikeOracle(Numbers.class, texts(() -> {
             var text = new StringBuilder(Long.toString(random.nextLong() >> random.nextInt(64)));
             if (random.nextBoolean()) {
-                text.insert(random.nextInt(text.length() + 1), '.');
+                text.insert(random.nextInt(text.length() + 1), pick(".", ".", ","));
             }
-            return mutated(text.toString(), "0-+.e /:>ë");
+            return mutated(text.toString(), "0-+.,e /:>ë");
         }));
     }
 
@@ -125,15 +126,16 @@ class TextColumnTest {
 
     private void assertLikeOracle(Class<?> record, List<String> texts) {
         for (ScalarType type : RowType.of(record).scalars("text")) {
+            NumberStyle style = NumberStyle.values()[random.nextInt(NumberStyle.values().length)];
             Column column = Column.of(type.javaClass(), 1);
-            var parser = new TextColumn(type, column, 1);
+            var parser = new TextColumn(type, column, 1, style);
             for (String text : texts) {
                 byte[] bytes = ("7" + text + "7".repeat(TextColumn.PADDING)).getBytes(StandardCharsets.UTF_8);
                 Object found = outcome(() -> {
                     parser.set(0, bytes, 1, bytes.length - TextColumn.PADDING);
                     return column.get(0, type.javaClass());
                 });
-                assertEquals(outcome(() -> type.parse(text)), found, () -> text + " as " + type + ", seed " + seed);
+                assertEquals(outcome(() -> type.parse(text, style)), found, () -> text + " as " + type + ", seed " + seed);
             }
         }
     }
