@@ -30,7 +30,9 @@ public final class Json {
      * @param inner the names that lead on from there, if the rows lie deeper
      */
     public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, String member, String... inner) {
-        return new JsonInput<>(type, Stream.concat(Stream.of(member), Stream.of(inner)).toList()).at(path);
+        return new JsonInput<>(
+                        type, Stream.concat(Stream.of(member), Stream.of(inner)).toList())
+                .at(path);
     }
 
     /**

@@ -1,11 +1,9 @@
 package io.rondo.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -94,8 +92,7 @@ class FilesOfOthersTest {
     void anIntervalIsADurationOrAPeriod(String name) throws IOException {
         record Lengths(Duration took, Period term) {}
         record Inexact(Duration term) {}
-        assertEquals(
-                List.of(new Lengths(Duration.parse("P1DT1.5S"), Period.of(1, 2, 3))), rows(name, Lengths.class));
+        assertEquals(List.of(new Lengths(Duration.parse("P1DT1.5S"), Period.of(1, 2, 3))), rows(name, Lengths.class));
         assertTrue(assertThrows(UnreadableInput.class, () -> rows(name, Inexact.class))
                 .getMessage()
                 .contains("14 months"));

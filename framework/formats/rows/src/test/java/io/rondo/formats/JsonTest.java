@@ -73,7 +73,8 @@ class JsonTest {
                 .assertRefused(TREES, "Json.rows(path, Tree.class, \"park\", \"trees\")");
         file("{'height':2}\n{'girth':1}\n").assertRefused(TREES, "among \"height\", \"girth\"");
         file("{'age':{'0':80},'kind':{'0':'elm'}}").assertRefused(TREES, "orient=\"records\"");
-        assertThrows(UnreadableInput.class, () -> file("{'height':2}\n".repeat(3)).rows(TREES.format(), 4));
+        assertThrows(
+                UnreadableInput.class, () -> file("{'height':2}\n".repeat(3)).rows(TREES.format(), 4));
         Tree none = new Tree(null, null);
         assertEquals(
                 List.of(none, none, TWO.get(0)),
@@ -100,6 +101,7 @@ class JsonTest {
     }
 
     @Test
+    @SuppressWarnings("try")
     void onlyARowOfADocumentMustFitTheMemory() throws IOException {
         String many = "[" + (ELM + ",").repeat(3000) + YEW + "]";
         try (var unused = new RecordLimit(1000).use()) {

@@ -29,7 +29,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -105,7 +104,8 @@ class SpellingsTest {
         assertRefused("required", "NA|null");
         assertRefused("count", "-|#DIV/0!");
         record Counts(Map<Integer, Long> byYear) {}
-        MemoryFile.text("{\"byYear\":{\"NA\":1}}").assertRefused(Json.rows("in", Counts.class), "\"NA\" cannot be read");
+        MemoryFile.text("{\"byYear\":{\"NA\":1}}")
+                .assertRefused(Json.rows("in", Counts.class), "\"NA\" cannot be read");
     }
 
     @Test
@@ -137,7 +137,8 @@ class SpellingsTest {
 
     @Test
     void anAmbiguousValueShowsWhatSettlesIt() {
-        assertAmbiguous("day", "03/04/2024", USUAL, "@Column(pattern = \"d/M/yyyy\") or @Column(pattern = \"M/d/yyyy\")");
+        assertAmbiguous(
+                "day", "03/04/2024", USUAL, "@Column(pattern = \"d/M/yyyy\") or @Column(pattern = \"M/d/yyyy\")");
         assertAmbiguous("instant", "3-4-2024 1:05 PM", USUAL, "@Column(pattern = \"M-d-yyyy h:mm a\")");
         assertAmbiguous("day", "09-Jul-23", USUAL, "@Column(pattern = \"d-MMM-yy\")");
         assertAmbiguous("instant", "1688911500", USUAL, "@Column(unit = ChronoUnit.");
@@ -194,7 +195,8 @@ class SpellingsTest {
         record Words(@Column(pattern = "yyyy") String text) {}
         record Months(@Column(unit = ChronoUnit.MONTHS) Duration term) {}
         for (Class<?> type : List.of(Minutes.class, HalfDay.class, Unclear.class, Words.class, Months.class)) {
-            String message = assertThrows(IllegalPlan.class, () -> RowType.of(type)).getMessage();
+            String message =
+                    assertThrows(IllegalPlan.class, () -> RowType.of(type)).getMessage();
             assertTrue(message.contains(type.getName() + " has "), message);
         }
     }

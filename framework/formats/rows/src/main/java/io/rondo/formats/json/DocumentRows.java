@@ -130,7 +130,8 @@ final class DocumentRows extends JsonRows {
         if (keepsText) {
             parser.finishToken();
         }
-        return new BadValue("the row is " + (token.isScalarValue() ? "a single value" : "an array") + ", and no object");
+        return new BadValue(
+                "the row is " + (token.isScalarValue() ? "a single value" : "an array") + ", and no object");
     }
 
     /** Moves to the first token of the next row; false at the end of the file. */

@@ -104,7 +104,8 @@ final class MemberSearch {
             } else if (!path.isEmpty()) {
                 below = below != null ? below : path;
                 parser.skipChildren();
-            } else if (token == JsonToken.START_OBJECT && type.fields().get(field).type() instanceof ScalarType) {
+            } else if (token == JsonToken.START_OBJECT
+                    && type.fields().get(field).type() instanceof ScalarType) {
                 boolean numbered = isNumberedFromZero(parser);
                 byColumn |= numbered;
                 matched |= !numbered;

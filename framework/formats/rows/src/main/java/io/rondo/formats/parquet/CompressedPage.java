@@ -53,8 +53,9 @@ record CompressedPage(CompressionCodec codec, byte[] bytes, int at, int storedLe
                                 : lz4().decompress(bytes, at, storedLength, target, 0, length));
             case GZIP, BROTLI -> {
                 InputStream stored = new ByteArrayInputStream(bytes, at, storedLength);
-                try (InputStream in =
-                        codec == CompressionCodec.GZIP ? new GZIPInputStream(stored, GZIP_BUFFER) : Brotli.open(stored)) {
+                try (InputStream in = codec == CompressionCodec.GZIP
+                        ? new GZIPInputStream(stored, GZIP_BUFFER)
+                        : Brotli.open(stored)) {
                     requireLength(in.readNBytes(target, 0, length) + (in.read() < 0 ? 0L : 1L));
                 }
             }

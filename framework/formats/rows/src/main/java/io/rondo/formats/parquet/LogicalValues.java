@@ -51,7 +51,10 @@ final class LogicalValues {
     static Object of(SchemaNode column, long raw, byte[] bytes, ScalarType wanted) {
         if (column.durationUnit != null && column.physical == Type.INT64 && wanted.javaClass() == Duration.class) {
             return Duration.of(raw, column.durationUnit);
-        } else if (column.interval && column.holdsBytes() && column.width() == Intervals.BYTES && Intervals.suit(wanted)) {
+        } else if (column.interval
+                && column.holdsBytes()
+                && column.width() == Intervals.BYTES
+                && Intervals.suit(wanted)) {
             return Intervals.read(copy(raw, bytes), wanted);
         }
         return of(column, raw, bytes);

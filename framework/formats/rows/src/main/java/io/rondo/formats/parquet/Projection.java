@@ -64,8 +64,11 @@ record Projection(Type schema, Converter converter) {
         boolean isMap = stored.meaning == Meaning.MAP;
         if (stored.isColumn()) {
             if (type instanceof ScalarType scalar) {
-                var conversion =
-                        new Conversion(stored, scalar, place.path(), (row, bad) -> place.problems().accept(bad));
+                var conversion = new Conversion(
+                        stored,
+                        scalar,
+                        place.path(),
+                        (row, bad) -> place.problems().accept(bad));
                 return new Projection(primitive(stored), new ScalarConverter(stored, conversion, target));
             }
             BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());

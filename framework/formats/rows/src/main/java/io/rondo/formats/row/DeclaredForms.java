@@ -44,7 +44,8 @@ final class DeclaredForms {
 
     private static TextParser numbers(String pattern, TextParser usual) {
         Matcher parts = NUMBER_PATTERN.matcher(pattern);
-        if (!parts.matches() || (parts.group("mark") != null && parts.group("mark").equals(parts.group("separator")))) {
+        if (!parts.matches()
+                || (parts.group("mark") != null && parts.group("mark").equals(parts.group("separator")))) {
             throw new IllegalArgumentException("has the pattern " + pattern + ", which is none for numbers. Write it as"
                     + " #,##0.00 or #.##0,00, with any text such as a currency before or after it.");
         }

@@ -61,7 +61,9 @@ final class NumberTexts {
 
     /** Whether the text is a number with the mark of {@link NumberStyle#POINT} or {@link NumberStyle#COMMA}. */
     static boolean fits(String text, NumberStyle style) {
-        return read(style == NumberStyle.POINT ? WITH_POINT : WITH_COMMA, text.strip().replace(MINUS_SIGN, '-'))
+        return read(
+                        style == NumberStyle.POINT ? WITH_POINT : WITH_COMMA,
+                        text.strip().replace(MINUS_SIGN, '-'))
                 != null;
     }
 

@@ -135,7 +135,8 @@ class TextColumnTest {
                     parser.set(0, bytes, 1, bytes.length - TextColumn.PADDING);
                     return column.get(0, type.javaClass());
                 });
-                assertEquals(outcome(() -> type.parse(text, style)), found, () -> text + " as " + type + ", seed " + seed);
+                assertEquals(
+                        outcome(() -> type.parse(text, style)), found, () -> text + " as " + type + ", seed " + seed);
             }
         }
     }
