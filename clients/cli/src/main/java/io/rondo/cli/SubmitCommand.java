@@ -210,7 +210,7 @@ public final class SubmitCommand extends Command {
 
     private static void checkProgram(Class<? extends Program> program, CommandLine line, Arguments words) {
         if (line.getArgList().get(0).equals(EXAMPLES)) { // none of them reads an argument later
-            Plans.defineWithAllArguments(Plans.program(program), words.arguments());
+            Plans.defineWithAllArguments(Plans.program(program), words.arguments(), Map.of());
         }
     }
 

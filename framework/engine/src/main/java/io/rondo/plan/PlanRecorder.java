@@ -13,6 +13,7 @@ import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.format.Configurable;
 import io.rondo.plan.format.GeneratedRecords;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Call;
@@ -42,6 +43,7 @@ final class PlanRecorder implements Plan {
     private final TaskBinding binding = new TaskBinding();
     private final LooseEnds looseEnds = new LooseEnds();
     private final SharedInstances instances = new SharedInstances();
+    private final Map<String, String> settings;
     private final boolean traced;
     private final Map<Object, Runnable> postponed = new LinkedHashMap<>();
     private int writes;
@@ -50,7 +52,8 @@ final class PlanRecorder implements Plan {
     private Optional<Boolean> speculation = Optional.empty();
 
     /** @param traced whether steps note the program's calls, which costs a look at the stack for each */
-    PlanRecorder(boolean traced) {
+    PlanRecorder(Map<String, String> settings, boolean traced) {
+        this.settings = settings;
         this.traced = traced;
     }
 
@@ -90,7 +93,7 @@ final class PlanRecorder implements Plan {
                 DataType.of(source.keyType()), DataType.of(source.valueType()), source.keysArePositions());
     }
 
-    private static InputPlan<?, ?> input(Origin<?, ?> source) {
+    private InputPlan<?, ?> input(Origin<?, ?> source) {
         if (source instanceof Source) {
             return new InputPlan<>(source);
         }
@@ -104,7 +107,7 @@ final class PlanRecorder implements Plan {
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");
         }
-        return new InputPlan<>(files);
+        return new InputPlan<>(Configurable.apply(files, settings));
     }
 
     @Override

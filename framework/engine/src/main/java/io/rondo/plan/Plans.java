@@ -8,6 +8,7 @@ import io.rondo.api.Program;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.graph.JobPlan;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Turns programs into plans. */
@@ -30,21 +31,32 @@ public final class Plans {
      * @throws IllegalPlan if the job cannot run; the message says what to change
      */
     public static JobPlan define(Program program, List<String> arguments) {
-        return recorded(program, new RecordedArguments(arguments), false);
+        return define(program, arguments, Map.of());
+    }
+
+    /** The same for a job with settings, which may add to the options of its inputs. */
+    public static JobPlan define(Program program, List<String> arguments, Map<String, String> settings) {
+        return recorded(program, new RecordedArguments(arguments), settings, false);
     }
 
     /** Like {@link #define}, but each step knows its lines in the program. Tasks have no use for them. */
     public static JobPlan defineWithLines(Program program, List<String> arguments) {
-        return recorded(program, new RecordedArguments(arguments), true);
+        return defineWithLines(program, arguments, Map.of());
+    }
+
+    /** The same for a job with settings. */
+    public static JobPlan defineWithLines(Program program, List<String> arguments, Map<String, String> settings) {
+        return recorded(program, new RecordedArguments(arguments), settings, true);
     }
 
     /**
      * Like {@link #defineWithLines}, but also refuses arguments that the program has not read by then. A shell that expands a
      * wildcard moves an input to the place of the output.
      */
-    public static JobPlan defineWithAllArguments(Program program, List<String> arguments) {
+    public static JobPlan defineWithAllArguments(
+            Program program, List<String> arguments, Map<String, String> settings) {
         RecordedArguments words = new RecordedArguments(arguments);
-        JobPlan plan = recorded(program, words, true);
+        JobPlan plan = recorded(program, words, settings, true);
         List<String> unread = words.unread();
         if (!unread.isEmpty()) {
             throw new IllegalPlan("The program " + plan.name() + " does not use its argument " + unread.get(0)
@@ -82,8 +94,9 @@ public final class Plans {
         }
     }
 
-    private static JobPlan recorded(Program program, RecordedArguments words, boolean traced) {
-        PlanRecorder plan = new PlanRecorder(traced);
+    private static JobPlan recorded(
+            Program program, RecordedArguments words, Map<String, String> settings, boolean traced) {
+        PlanRecorder plan = new PlanRecorder(settings, traced);
         try {
             program.define(plan, new Args(words));
             requireNoIgnoredOption(program, words);

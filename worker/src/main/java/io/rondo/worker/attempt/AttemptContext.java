@@ -96,7 +96,7 @@ final class AttemptContext implements TaskContext {
 
     @Override
     public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
-        return SideInputs.read(side, storages::of, this::progress);
+        return SideInputs.read(side, settings(), storages::of, this::progress);
     }
 
     @Override

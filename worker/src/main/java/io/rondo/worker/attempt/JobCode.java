@@ -170,7 +170,7 @@ public final class JobCode implements AutoCloseable {
             var constructor = Class.forName(name, true, loader).getDeclaredConstructor();
             constructor.setAccessible(true);
             return Plans.define(
-                    (Program) constructor.newInstance(), submission.code().arguments());
+                    (Program) constructor.newInstance(), submission.code().arguments(), submission.settings());
         } catch (IllegalPlan e) {
             throw new RondoException(ErrorKind.USER, "plan-illegal", e.getMessage(), e);
         } catch (ClassNotFoundException | NoClassDefFoundError e) {

@@ -81,7 +81,7 @@ final class LocalContext implements TaskContext {
 
     @Override
     public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
-        return SideInputs.read(side, storages, this::progress);
+        return SideInputs.read(side, settings, storages, this::progress);
     }
 
     @Override

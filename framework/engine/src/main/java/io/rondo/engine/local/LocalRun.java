@@ -82,7 +82,7 @@ final class LocalRun {
     private void runTasks() throws Exception {
         for (Stage stage : planned.graph().stages()) {
             for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
-                JobPlan plan = Plans.define(job.program().get(), job.arguments());
+                JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
                 JobPlanner.requireSame(planned.plan().fingerprint(), plan);
                 new LocalTask(StageGraph.of(plan, planned.graph().sizes()), stage.index(), task).run();
             }

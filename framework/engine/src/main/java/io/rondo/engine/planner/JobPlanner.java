@@ -241,8 +241,8 @@ public final class JobPlanner {
         try {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
             return request.overwrite()
-                    ? Plans.defineWithAllArguments(program, request.arguments())
-                    : Plans.defineWithLines(program, request.arguments());
+                    ? Plans.defineWithAllArguments(program, request.arguments(), request.settings())
+                    : Plans.defineWithLines(program, request.arguments(), request.settings());
         } catch (IllegalPlan | RondoException e) {
             throw e;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {

@@ -7,12 +7,14 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
+import io.rondo.plan.format.Configurable;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Opens the files that a task reads beside its input, for {@link io.rondo.api.TaskContext#read}. */
@@ -26,7 +28,8 @@ public final class SideInputs {
      */
     @SuppressWarnings("unchecked") // the records are those of the input's format
     public static <K, V> RecordReader<K, V> read(
-            Input<K, V> input, Function<String, Storage> storages, Runnable progress) throws IOException {
+            Input<K, V> input, Map<String, String> settings, Function<String, Storage> storages, Runnable progress)
+            throws IOException {
         InputFiles files = new InputFiles(storages, SideInputs::uri);
         List<FileSlice> slices = new ArrayList<>();
         for (String path : input.paths()) {
@@ -36,7 +39,7 @@ public final class SideInputs {
             }
         }
         return (RecordReader<K, V>) SplitReader.of(
-                new InputPlan<>(input),
+                new InputPlan<>(Configurable.apply(input, settings)),
                 new InputSplit(0, slices),
                 slice -> new ReportingFile(storages.apply(slice.uri()).open(slice), progress));
     }
