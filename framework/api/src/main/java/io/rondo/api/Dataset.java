@@ -26,6 +26,15 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     /** Replaces each value by the function's result. */
     <R> Dataset<K, R> map(Function1<? super V, R> function);
 
+    /**
+     * Like {@link #map(Function1)}, but a record for which the function throws one of these exceptions is set aside.
+     * Its reject has a file and a line if the record comes straight from an input of lines or rows, or through filters.
+     *
+     * @param exceptions at least one class, which stands for its subclasses too. An {@link java.io.IOException} may be
+     *     a failed read, so it rejects a record only if a subclass of it is named.
+     */
+    <R> WithRejects<K, R> mapWithRejects(Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions);
+
     /** Replaces each value by the function's result for key and value. */
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
 

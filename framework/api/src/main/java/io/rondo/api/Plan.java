@@ -33,6 +33,15 @@ public interface Plan {
     <K, V> Dataset<K, V> read(Origin<K, V> source);
 
     /**
+     * The rows of files in CSV, JSON, Avro or Parquet, with the bad ones set aside: those with a wrong shape, a value
+     * that does not fit its component, or values that the record's constructor refuses. All components are checked,
+     * whichever the program uses. A file that is bad as a whole, or cannot be read, still fails the job.
+     *
+     * @throws IllegalPlan if the input has another format
+     */
+    <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit);
+
+    /**
      * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It is committed
      * with the job's other outputs; see {@link Dataset#write}.
      *

@@ -8,6 +8,9 @@ public final class CounterNames {
     /** The counter of the bytes in these files. */
     public static final String SPILLED_BYTES = "rondo.spilled-bytes";
 
+    /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
+    public static final String REJECTED_ROWS = "rondo.rejected-rows";
+
     /** The group of the engine's counters. */
     private static final String ENGINE = "rondo";
 

@@ -20,6 +20,10 @@ final class LooseEnds {
     void refuse() {
         if (!verbs.isEmpty()) {
             String verb = verbs.values().iterator().next();
+            if (verb.equals(RejectSteps.VERB)) {
+                throw new IllegalPlan("The rejects of a step lead to no output, so bad records would vanish unseen."
+                        + " Write them, as in rejects().write(Json.rows(path)).");
+            }
             throw new IllegalPlan(
                     verb.equals("lookup")
                             ? "lookup leads to no output."

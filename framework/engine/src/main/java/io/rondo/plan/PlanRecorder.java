@@ -8,6 +8,8 @@ import io.rondo.api.Input;
 import io.rondo.api.Lookup;
 import io.rondo.api.Output;
 import io.rondo.api.Plan;
+import io.rondo.api.RejectLimit;
+import io.rondo.api.WithRejects;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
@@ -23,6 +25,7 @@ import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.graph.TaskBinding;
+import io.rondo.plan.reject.TappedInput;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +47,7 @@ final class PlanRecorder implements Plan {
     private final LooseEnds looseEnds = new LooseEnds();
     private final SharedInstances instances = new SharedInstances();
     private final Map<String, String> settings;
+    private final RejectSteps rejects;
     private final boolean traced;
     private final Map<Object, Runnable> postponed = new LinkedHashMap<>();
     private int writes;
@@ -54,6 +58,7 @@ final class PlanRecorder implements Plan {
     /** @param traced whether steps note the program's calls, which costs a look at the stack for each */
     PlanRecorder(Map<String, String> settings, boolean traced) {
         this.settings = settings;
+        this.rejects = new RejectSteps(this, settings);
         this.traced = traced;
     }
 
@@ -74,6 +79,16 @@ final class PlanRecorder implements Plan {
 
     @Override
     public <K, V> Dataset<K, V> read(Origin<K, V> source) {
+        return new RecordedDataset<>(reading(source));
+    }
+
+    @Override
+    public <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit) {
+        Refusals.requireArgument(limit, "readWithRejects");
+        return rejects.ofRead(reading(rows), limit);
+    }
+
+    private Flow reading(Origin<?, ?> source) {
         inputs.add(input(source instanceof TypedFiles typed ? typed.files() : source));
         RecordTypes types = typesOf(source);
         Step read = add(
@@ -82,7 +97,9 @@ final class PlanRecorder implements Plan {
                 List.of(),
                 new Action.Read(inputs.size() - 1),
                 new StepTypes(types::keys, types::values, types.positions()));
-        return new RecordedDataset<>(new Flow(this, read, Flow.Keys.SCATTERED));
+        Flow records = new Flow(this, read, Flow.Keys.SCATTERED);
+        rejects.noteRead(records);
+        return records;
     }
 
     private static RecordTypes typesOf(Origin<?, ?> source) {
@@ -107,7 +124,7 @@ final class PlanRecorder implements Plan {
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");
         }
-        return new InputPlan<>(Configurable.apply(files, settings));
+        return new InputPlan<>(Configurable.apply(files, settings), Optional.of(new TappedInput()));
     }
 
     @Override
@@ -128,6 +145,18 @@ final class PlanRecorder implements Plan {
 
     void postpone(Object key, Runnable later) {
         postponed.put(key, later);
+    }
+
+    RejectSteps rejects() {
+        return rejects;
+    }
+
+    Step step(int id) {
+        return steps.get(id);
+    }
+
+    InputPlan<?, ?> input(int number) {
+        return inputs.get(number);
     }
 
     LooseEnds looseEnds() {
@@ -177,6 +206,13 @@ final class PlanRecorder implements Plan {
         flow.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
     }
 
+    /** Adds the output that the job's settings ask for. A program may have taken its usual name. */
+    void writeRejects(Flow flow, Output<?, ?> files) {
+        boolean taken = outputs.stream().anyMatch(output -> output.name().equals("rejects"));
+        addOutput(taken ? "main-rejects" : "rejects", true, files, flow.types(), Optional.empty());
+        flow.then("write", new Action.Write(outputs.size() - 1), flow.types());
+    }
+
     private void addOutput(
             String outputName,
             boolean main,
@@ -211,6 +247,7 @@ final class PlanRecorder implements Plan {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }
         looseEnds.refuse();
+        rejects.finish();
         return new JobPlan(name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), binding);
     }
 }

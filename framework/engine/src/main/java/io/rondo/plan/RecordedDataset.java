@@ -13,6 +13,8 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Output;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
+import io.rondo.api.RejectLimit;
+import io.rondo.api.WithRejects;
 import io.rondo.api.io.Destination;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.ResultTypes;
@@ -76,6 +78,21 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                         function,
                         new Form.MapValue((Function1<Object, Object>) function),
                         (key, value, out) -> out.emit(key, function.apply((V) value))));
+    }
+
+    @Override
+    public <R> WithRejects<K, R> mapWithRejects(
+            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions) {
+        String verb = "mapWithRejects";
+        Refusals.requireArgument(limit, verb);
+        return flow.plan()
+                .rejects()
+                .ofMap(
+                        use(verb, function),
+                        (Function1<Object, Object>) function,
+                        resultsOf(verb, function),
+                        limit,
+                        List.of(exceptions));
     }
 
     @Override

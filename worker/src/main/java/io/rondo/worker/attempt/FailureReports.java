@@ -8,6 +8,7 @@ import io.rondo.engine.planner.MissingClass;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.reject.TooManyRejects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -57,7 +58,7 @@ final class FailureReports {
             message = failed.isRefusal()
                     ? failed.getMessage()
                     : failed.connector() + ": " + withAdvice(failed.getCause());
-        } else if (cause instanceof RondoException known && !users) {
+        } else if (cause instanceof RondoException known && (!users || TooManyRejects.is(known))) {
             kind = known.kind();
             code = known.code();
             message = known.getMessage() + (known.getCause() == null ? callOf(known) : "");

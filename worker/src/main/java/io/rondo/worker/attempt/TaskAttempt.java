@@ -56,6 +56,7 @@ final class TaskAttempt implements TaskHost {
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
+    private final Map<String, Long> countedBySteps = new HashMap<>();
     private TaskInput input;
     private MapOutputFile mapOutput;
 
@@ -217,6 +218,7 @@ final class TaskAttempt implements TaskHost {
     Map<String, Long> counters() {
         Map<String, Long> counters = context.counts();
         counters.putAll(attempt.times());
+        counters.putAll(countedBySteps);
         input.count(counters);
         batches.countInput(counters);
         return counters;
@@ -308,6 +310,11 @@ final class TaskAttempt implements TaskHost {
     @Override
     public Path scratch() throws IOException {
         return Files.createDirectories(scratch);
+    }
+
+    @Override
+    public void count(String counter, long amount) {
+        countedBySteps.merge(counter, amount, Long::sum);
     }
 
     @Override

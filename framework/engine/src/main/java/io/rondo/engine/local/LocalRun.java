@@ -199,6 +199,11 @@ final class LocalRun {
         }
 
         @Override
+        public void count(String counter, long amount) {
+            counters.add(counter, amount);
+        }
+
+        @Override
         public Path scratch() {
             return results.scratch();
         }

@@ -58,6 +58,17 @@ public record JobRequest(
     public JobRequest without(SettingKey setting) {
         Map<String, String> others = new HashMap<>(settings);
         others.remove(setting.key());
+        return withSettings(others);
+    }
+
+    /** The same request with another value of a setting that goes with the job. */
+    public JobRequest with(SettingKey setting, String value) {
+        Map<String, String> others = new HashMap<>(settings);
+        others.put(setting.key(), value);
+        return withSettings(others);
+    }
+
+    private JobRequest withSettings(Map<String, String> others) {
         return new JobRequest(
                 program, jars, arguments, libraries, files, others, overwrite, splitBytes, reducers, user);
     }

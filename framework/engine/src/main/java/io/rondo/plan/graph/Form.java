@@ -3,6 +3,7 @@ package io.rondo.plan.graph;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.plan.aggregate.Aggregation;
+import io.rondo.plan.reject.RejectTap;
 import java.util.Optional;
 
 /**
@@ -45,6 +46,9 @@ public sealed interface Form {
 
     /** Takes such a key apart into key and value. */
     record KeyAsPair() implements Form {}
+
+    /** Takes none of its input's records, and leaves what that step gives to the tap. */
+    record Rejects(RejectTap tap) implements Form {}
 
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}

@@ -4,6 +4,7 @@ import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Source;
+import io.rondo.plan.reject.TappedInput;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,13 @@ import java.util.Optional;
  * What a step reads.
  *
  * @param origin an {@link Input} or a {@link Source}
+ * @param tapped where its bad rows go; empty unless a step of the plan reads files
  */
-public record InputPlan<K, V>(Origin<K, V> origin) {
+public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped) {
+    public InputPlan(Origin<K, V> origin) {
+        this(origin, Optional.empty());
+    }
+
     /** Empty if it reads a source. */
     public Optional<Input<K, V>> files() {
         return origin instanceof Input<K, V> files ? Optional.of(files) : Optional.empty();

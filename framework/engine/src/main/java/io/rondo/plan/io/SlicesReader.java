@@ -6,12 +6,15 @@ import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchReader;
+import io.rondo.plan.reject.TappedInput;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.Optional;
 
 /** Reads slices of files one after the other. */
 final class SlicesReader implements SplitReader {
     private final InputFormat<?, ?> format;
+    private final Optional<TappedInput> tapped;
     private final Iterator<FileSlice> slices;
     private final long length;
     private final Opener files;
@@ -21,8 +24,9 @@ final class SlicesReader implements SplitReader {
     /** Null before the first slice and after the last. */
     private RecordReader<?, ?> reader;
 
-    SlicesReader(InputFormat<?, ?> format, InputSplit split, Opener files) {
+    SlicesReader(InputFormat<?, ?> format, Optional<TappedInput> tapped, InputSplit split, Opener files) {
         this.format = format;
+        this.tapped = tapped;
         this.slices = split.slices().iterator();
         this.length = split.length();
         this.files = files;
@@ -50,7 +54,12 @@ final class SlicesReader implements SplitReader {
     }
 
     private boolean openNextSlice() throws IOException {
-        bytesBefore += reader == null ? 0 : slice.length();
+        if (reader != null) {
+            bytesBefore += slice.length();
+            if (tapped.isPresent()) {
+                tapped.get().end();
+            }
+        }
         close();
         if (!slices.hasNext()) {
             return false;
@@ -58,6 +67,9 @@ final class SlicesReader implements SplitReader {
         slice = slices.next();
         file = files.open(slice);
         reader = format.open(file, slice);
+        if (tapped.isPresent()) {
+            reader = tapped.get().begin(slice, reader);
+        }
         return true;
     }
 

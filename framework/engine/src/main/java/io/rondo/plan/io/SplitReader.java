@@ -25,7 +25,7 @@ public interface SplitReader extends RecordReader<Object, Object> {
     /** The same for an input that stands in for the plan's. */
     static SplitReader of(InputPlan<?, ?> input, InputSplit split, Opener files) {
         return input.files().isPresent()
-                ? new SlicesReader(input.files().get().format(), split, files)
+                ? new SlicesReader(input.files().get().format(), input.tapped(), split, files)
                 : new SourceReader(input.source().orElseThrow(), split.ofSource());
     }
 

@@ -29,6 +29,11 @@ public final class KeptCounters {
         };
     }
 
+    /** Adds to one of the engine's counters. */
+    public void add(String counter, long amount) {
+        values.merge(counter, amount, Long::sum);
+    }
+
     /**
      * The current values; a view.
      *

@@ -6,13 +6,17 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
+import io.rondo.plan.CounterNames;
 import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.codec.Pair;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.operator.BatchPipeline;
 import io.rondo.plan.operator.BatchPipeline.Link;
 import io.rondo.plan.operator.BatchSource;
+import io.rondo.plan.reject.RejectTally;
+import io.rondo.plan.reject.RejectTap;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.JoinStrategy;
@@ -48,6 +52,8 @@ public final class Pipeline implements AutoCloseable {
     private final Map<Integer, Emitter<Object, Object>> inputs = new HashMap<>();
     private final List<StrictEmitter<Object, Object>> guards = new ArrayList<>();
     private final Set<Integer> lookups = new TreeSet<>();
+    /** By the ids of the operators that leave their rejects. */
+    private final Map<Integer, RejectTap> taps = new TreeMap<>();
     /** Null if the task takes single records. */
     private final Reducer<Object, Object, Object, Object> reducer;
 
@@ -81,6 +87,9 @@ public final class Pipeline implements AutoCloseable {
         this.first = receive != null && receive.shuffle().inChunks()
                 ? batches.receiver(head)
                 : output(head, receive != null && receive.code() == Action.Code.USER);
+        for (int id : List.copyOf(taps.keySet())) {
+            taps.get(id).connect(output(graph.operators().get(id), false));
+        }
         lookups.addAll(head.step().lookups());
         graph.plan().binding().bind(host.context());
         for (int lookup : lookups) {
@@ -148,7 +157,12 @@ public final class Pipeline implements AutoCloseable {
         List<Operator> all = new ArrayList<>();
         for (int id : operator.consumers()) {
             Operator next = graph.operators().get(id);
-            if (steps.test(next.step().id()) && isChosen(next)) {
+            if (!steps.test(next.step().id()) || !isChosen(next)) {
+                continue;
+            }
+            if (next.operation() instanceof Operation.Each each && each.each().form() instanceof Form.Rejects rejects) {
+                taps.put(id, rejects.tap());
+            } else {
                 boolean passes =
                         next.operation() instanceof Operation.Union || next.operation() instanceof Operation.When;
                 all.addAll(passes ? consumers(next) : List.of(next));
@@ -254,6 +268,9 @@ public final class Pipeline implements AutoCloseable {
             Link link = links.get(id);
             if (link != null) {
                 link.mapper().cleanup(link.out());
+                if (link.mapper() instanceof RejectTally tally) {
+                    host.count(CounterNames.REJECTED_ROWS, tally.count());
+                }
             }
         }
         check();

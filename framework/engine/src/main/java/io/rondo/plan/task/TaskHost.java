@@ -51,6 +51,9 @@ public interface TaskHost {
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
+    /** Adds to one of the engine's counters. */
+    default void count(String counter, long amount) {}
+
     /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
     default void failedAt(Object key) {}
 }

@@ -88,6 +88,8 @@ public final class NeededComponents {
             return or(readBy(filter.test(), 0, type), passedOn(step, type));
         } else if (form instanceof Form.KeyBy keyBy) {
             return or(readBy(keyBy.function(), 0, type), passedOn(step, type));
+        } else if (form instanceof Form.Rejects) {
+            return new BitSet();
         } else if (form instanceof Form.Start start
                 && start.aggregation().readers().isPresent()) {
             BitSet read = new BitSet();

@@ -138,6 +138,16 @@ public enum SettingKey {
             "none",
             SettingRule.TEXT,
             "Compression of text outputs if the program does not choose one: gzip, bzip2, zstd or none."),
+    REJECTS(
+            "rondo.rejects",
+            "",
+            SettingRule.TEXT,
+            "The directory in which a job sets bad rows aside, as with --rejects; if empty, a bad row fails the job."),
+    MAX_REJECTS(
+            "rondo.max-rejects",
+            "",
+            SettingRule.COUNT_OR_SHARE,
+            "How many rows a job may set aside before it fails, such as 100 or 0.5%; empty for no limit."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
     QUEUE(
             "rondo.queue",

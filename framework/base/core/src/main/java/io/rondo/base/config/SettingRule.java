@@ -29,6 +29,10 @@ record SettingRule(Type type, String expected, Predicate<String> fits) {
     static final SettingRule POSITIVE_DURATION =
             duration(1, Duration.ofHours(100), "a duration such as 500ms, 10s or 5m, greater than 0 and up to 100h");
 
+    static final SettingRule COUNT_OR_SHARE = new SettingRule(
+            "a whole number such as 100, or a percentage such as 0.5%",
+            value -> value.matches("\\d{0,18}|(100(\\.0+)?|\\d{1,2}(\\.\\d+)?)%"));
+
     static final SettingRule USER_IDS =
             new SettingRule("a range of user ids from 1000 on, such as 70000-70999", value -> {
                 String[] ends = value.split("-");

@@ -26,9 +26,11 @@ public final class Settings {
             SettingKey.BATCH_THRESHOLD,
             SettingKey.BROADCAST_LIMIT,
             SettingKey.FOLD_BUFFER,
+            SettingKey.MAX_REJECTS,
             SettingKey.OUTPUT_COMPRESSION,
             SettingKey.QUEUE,
             SettingKey.REDUCERS,
+            SettingKey.REJECTS,
             SettingKey.SPECULATION,
             SettingKey.SPLIT_SIZE,
             SettingKey.TASK_TIMEOUT);

@@ -8,20 +8,27 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.reject.RejectingReader;
+import io.rondo.plan.usage.PlainRecords;
 import java.io.IOException;
 import java.util.BitSet;
 
 /**
  * Offers the batches of a format to the engine, as they are or record by record, and reports failures as
  * {@link WatchedFile} tells them apart. A file of no bytes has no rows.
+ *
+ * <p>A column is decoded when it is asked for, and its first bad row fails. But where bad rows are set aside, each
+ * batch is checked whole before it is offered, so that the rejects do not depend on what the steps ask for.
  */
-final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
+final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader {
     private final RowInput<R> input;
+    private final String format;
     private final RowType<R> type;
     private final InputFile file;
     private final WatchedFile watched;
     private final FileSlice slice;
     private final boolean[] primitive;
+    private final RowProblems problems = new RowProblems();
     private BitSet selected = new BitSet();
     private SliceBatches batches;
 
@@ -34,8 +41,23 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
     private long lastOffset;
     private Records records;
 
+    /** Null if a bad row fails the job. */
+    private Rejects rejects;
+
+    private boolean advisesRejects;
+
+    /** The fields that were decoded to check the batch. */
+    private final BitSet checked = new BitSet();
+
+    /** The rows of the batch as the caller has got them. */
+    private int[] listed;
+
+    private int listedCount;
+    private long rowsRead;
+
     BatchedRows(RowInput<R> input, String format, InputFile file, FileSlice slice) {
         this.input = input;
+        this.format = format;
         this.type = input.type;
         this.file = file;
         this.watched = new WatchedFile(format, file, slice);
@@ -59,6 +81,16 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
     }
 
     @Override
+    public void setAside(Rejects taker) {
+        rejects = taker;
+    }
+
+    @Override
+    public void adviseRejects() {
+        advisesRejects = true;
+    }
+
+    @Override
     public int nextBatch(int[] rows) throws IOException {
         if (pending != null) {
             throw failure(pending);
@@ -70,8 +102,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
         int count;
         try {
             if (batches == null) {
-                batches = input.batches(watched, slice, type.withDefaults(DirectoryColumns.of(slice.uri())));
-                batches.select(selected);
+                open();
             }
             count = batches.nextBatch(rows);
         } catch (BadRow e) {
@@ -80,52 +111,193 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
                 rows[count] = count;
             }
         } catch (IOException | RuntimeException | StackOverflowError e) { // a file may nest without end
-            throw failure(new BadRow(0, e));
+            throw failure(BadRow.somewhereFrom(0, e));
         }
         watched.throwStorageFailure();
+        if (count >= 0) {
+            count = rejects == null ? endAt(problems.takeFirst(), rows, count) : sift(rows, count);
+            rowsRead += count;
+        }
+        listed = rows;
+        listedCount = count;
         current = count > 0 ? rows[count - 1] : -1;
         return count;
     }
 
+    private void open() throws IOException {
+        if (rejects != null) {
+            selected.set(0, primitive.length);
+        }
+        batches = input.batches(watched, slice, type.withDefaults(DirectoryColumns.of(slice.uri())));
+        batches.reportTo(problems);
+        batches.select(selected);
+    }
+
+    /** Ends the batch before a bad row, if there is one, and returns the number of rows that are left. */
+    private int endAt(BadRow bad, int[] rows, int count) {
+        int left = count;
+        if (bad != null) {
+            pending = BadRow.earlier(bad, pending);
+            while (left > 0 && rows[left - 1] >= bad.row()) {
+                left--;
+            }
+        }
+        return left;
+    }
+
+    /** Sets the bad rows of the batch aside, and returns the number of rows that are left. */
+    private int sift(int[] rows, int count) throws IOException {
+        boolean constructs = !PlainRecords.isPlain(type.javaClass());
+        int left = withoutBad(rows, count);
+        checked.clear();
+        for (int field = 0; field < primitive.length && left > 0; field++) {
+            if (constructs || primitive[field] || batches.mayBeBad(field)) {
+                BadRow fatal = decode(field, rows, left);
+                if (fatal != null) {
+                    throw failure(fatal);
+                }
+                checked.set(field);
+                left = withoutBad(rows, left);
+            }
+        }
+        if (constructs && left > 0) {
+            construct(rows, left);
+        }
+        return withoutBad(rows, left);
+    }
+
+    /** Finds the rows that the record's constructor refuses. */
+    private void construct(int[] rows, int count) {
+        Object[] values = new Object[primitive.length];
+        for (int i = 0; i < count; i++) {
+            for (int field = 0; field < values.length; field++) {
+                values[field] = batches.column(field).get(rows[i], type.classOf(field));
+            }
+            try {
+                var unused = type.create(values);
+            } catch (BadValue e) {
+                problems.add(rows[i], e);
+            }
+        }
+    }
+
+    private int withoutBad(int[] rows, int count) throws IOException {
+        if (problems.isEmpty()) {
+            return count;
+        }
+        watched.throwStorageFailure(); // a library may have taken it for bad data
+        BadRow ambiguous = problems.firstAmbiguous();
+        if (ambiguous != null) {
+            throw failure(ambiguous);
+        }
+        int left = problems.removeFrom(rows, count);
+        problems.drainTo(this::reject);
+        return left;
+    }
+
+    private void reject(int row, BadValue problem) {
+        rowsRead++;
+        String column = problem.column().isEmpty() ? null : problem.column();
+        rejects.add(batches.key(row), batches.line(row), batches.text(row), column, problem.problem());
+    }
+
     @Override
     public Column column(int component, int[] rows, int count) throws IOException {
-        BadRow bad = decode(component, rows, count);
+        BadRow bad = firstBad(component, rows, count);
         if (bad != null) {
             throw failure(bad);
         }
         return batches.column(component);
     }
 
-    /** Returns the failure of the first bad row, or null. */
+    /** Decodes a field, and returns the failure of its first bad row, or null. */
+    private BadRow firstBad(int field, int[] rows, int count) {
+        if (checked.get(field)) {
+            return null;
+        }
+        BadRow fatal = decode(field, rows, count);
+        return BadRow.earlier(problems.takeFirst(), fatal);
+    }
+
+    /** Adds the field's bad rows to the problems. Returns the failure at which the reader has stopped, or null. */
     private BadRow decode(int field, int[] rows, int count) {
-        BadRow bad = null;
+        BadRow fatal = null;
         try {
             batches.decode(field, rows, count);
         } catch (BadRow e) {
-            bad = e;
+            fatal = e;
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            return new BadRow(count == 0 ? 0 : rows[0], e);
+            return BadRow.somewhereFrom(count == 0 ? 0 : rows[0], e);
         }
         boolean[] nulls = primitive[field] ? batches.column(field).nulls : null;
         if (nulls != null) {
-            int end = bad == null ? Column.BATCH_ROWS : bad.row();
+            int end = fatal == null ? Column.BATCH_ROWS : fatal.row();
             for (int i = 0; i < count && rows[i] < end; i++) {
                 if (nulls[rows[i]]) {
-                    return new BadRow(rows[i], type.missing(field));
+                    problems.add(rows[i], type.missing(field));
                 }
             }
         }
-        return bad;
+        return fatal;
     }
 
     private IOException failure(BadRow bad) throws IOException {
         watched.throwStorageFailure();
-        return watched.unreadable(bad.getCause(), batches == null ? null : batches.place(bad.row()));
+        if (batches == null) {
+            return watched.unreadable(bad.getCause(), null);
+        }
+        return new BadRowReport(watched, slice, this::readerOf).of(bad, batches, advisesRejects);
+    }
+
+    /** A reader of another slice that fails where this one would. It leaves the file open. */
+    private BatchedRows<R> readerOf(FileSlice another) {
+        BatchedRows<R> reader = new BatchedRows<>(input, format, watched, another);
+        reader.advisesRejects = advisesRejects;
+        reader.rejects = rejects == null ? null : (key, line, text, column, reason) -> {};
+        return reader;
     }
 
     @Override
     public IOException refusal(int row, Throwable cause) {
-        return watched.unreadable(type.refusal(cause), batches.place(row));
+        try {
+            return failure(BadRow.alone(row, type.refusal(cause)));
+        } catch (IOException earlier) {
+            return earlier;
+        }
+    }
+
+    @Override
+    public long lineOf(long key) {
+        return batches.line(rowOf(key));
+    }
+
+    @Override
+    public String textOf(long key) {
+        return batches.text(rowOf(key));
+    }
+
+    /** A binary search, since keys ascend with the rows. */
+    private int rowOf(long key) {
+        int low = 0;
+        for (int high = listedCount - 1; low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (batches.key(listed[middle]) < key) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return listed[low];
+    }
+
+    @Override
+    public long lines() {
+        return batches == null ? 0 : batches.lines();
+    }
+
+    @Override
+    public long rows() {
+        return rowsRead;
     }
 
     @Override
@@ -203,20 +375,14 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader {
             try {
                 record = type.create(values);
             } catch (BadValue e) {
-                throw failure(new BadRow(row, e));
+                throw failure(BadRow.alone(row, e));
             }
             return true;
         }
 
         private void decodeAll() {
             for (int field = 0; field < columns.length && count > 0; field++) {
-                BadRow bad = decode(field, rows, count);
-                if (bad != null) {
-                    pending = bad;
-                    while (count > 0 && rows[count - 1] >= bad.row()) {
-                        count--;
-                    }
-                }
+                count = endAt(firstBad(field, rows, count), rows, count);
                 columns[field] = count > 0 ? batches.column(field) : null;
             }
         }

@@ -6,13 +6,14 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.reject.RejectingFormat;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
  */
-public abstract class RowInput<R> implements InputFormat<Long, R> {
+public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingFormat {
     protected final RowType<R> type;
     private final String format;
 

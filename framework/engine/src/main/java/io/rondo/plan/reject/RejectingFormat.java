@@ -1,0 +1,4 @@
+package io.rondo.plan.reject;
+
+/** Marks an input format whose readers are {@link RejectingReader}s. */
+public interface RejectingFormat {}
