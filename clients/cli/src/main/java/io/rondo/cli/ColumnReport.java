@@ -12,6 +12,7 @@ import io.rondo.plan.graph.Step;
 import io.rondo.plan.io.Passwords;
 import io.rondo.plan.usage.NeededComponents;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,18 +28,20 @@ record ColumnReport(List<Columns> inputs) {
         List<Columns> inputs = new ArrayList<>();
         for (Step step : plan.steps()) {
             InputPlan<?, ?> input =
-                    step.action() instanceof Action.Read read ? plan.inputs().get(read.input()) : null;
+                    step.action() instanceof Action.Read reading ? plan.inputs().get(reading.input()) : null;
             if (input != null
                     && input.files()
                             .filter(files -> files.format() instanceof RowInput)
                             .isPresent()) {
                 List<RowType.Field> fields =
                         RowType.of(step.types().valueClass()).fields();
+                BitSet read = needed.after(step.id());
+                if (input.tapped().orElseThrow().isReaderTapped()) {
+                    read.set(0, fields.size()); // to find the bad rows
+                }
                 inputs.add(new Columns(
                         Passwords.hiddenIn(String.join(", ", input.paths())),
-                        needed.after(step.id()).stream()
-                                .mapToObj(i -> fields.get(i).name())
-                                .toList(),
+                        read.stream().mapToObj(i -> fields.get(i).name()).toList(),
                         fields.size()));
             }
         }

@@ -17,6 +17,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobWait;
+import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,6 +63,9 @@ final class JobJson {
         }
         fields.with("outputs", outputs.stream().map(OutputTarget::uri).toList());
         fields.with("counters", new TreeMap<>(status.counters()));
+        if (status.counters().containsKey(CounterNames.REJECTED_ROWS)) {
+            fields.with("rejects", status.counters().get(CounterNames.REJECTED_ROWS));
+        }
         if (status.failure() != null) {
             fields.with("failure", failure(status.failure()));
         }

@@ -42,6 +42,12 @@ final class JobReport {
                     .append(" succeeded in ")
                     .append(seconds(status))
                     .append(" s.");
+            Long rejects = status.counters().get(CounterNames.REJECTED_ROWS);
+            if (rejects != null) {
+                text.append(" It set ")
+                        .append(Quantities.count(rejects, "bad row"))
+                        .append(" aside.");
+            }
             new TreeMap<>(status.counters()).forEach((name, value) -> {
                 if (CounterNames.isProgram(name)) {
                     text.append("\n  ").append(name).append(" = ").append(value);

@@ -19,6 +19,7 @@ import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.minicluster.EmbeddedEngine;
+import io.rondo.plan.CounterNames;
 import io.rondo.plan.Plans;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -68,6 +69,8 @@ public final class SubmitCommand extends Command {
                 option("files", "FILES", "files that tasks open with TaskContext.file(name), separated by commas"));
         options.addOption(
                 option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
+        options.addOption(option("rejects", "PATH", "write bad rows of the inputs to this directory, and go on"));
+        options.addOption(option("max-rejects", "LIMIT", "fail with more bad rows than this, such as 100 or 0.5%"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors"));
@@ -118,6 +121,12 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("queue")) {
             engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
         }
+        if (line.hasOption("rejects")) {
+            engine.put(SettingKey.REJECTS.key(), line.getOptionValue("rejects"));
+        }
+        if (line.hasOption("max-rejects")) {
+            engine.put(SettingKey.MAX_REJECTS.key(), line.getOptionValue("max-rejects"));
+        }
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
             Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
@@ -167,8 +176,10 @@ public final class SubmitCommand extends Command {
                         onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
             }
             Engine opened = engine.get();
-            ReportingEngine reporting =
-                    new ReportingEngine(opened, interruption, line.hasOption("quiet") || line.hasOption("json"));
+            ReportingEngine reporting = new ReportingEngine(
+                    workflow ? new RejectsByJob(opened) : opened,
+                    interruption,
+                    line.hasOption("quiet") || line.hasOption("json"));
             try (Rondo rondo = Rondo.on(reporting)) {
                 interruption.connected(opened, rondo::close);
                 Run run = new Run(line, words, job, reporting, interruption);
@@ -266,7 +277,10 @@ public final class SubmitCommand extends Command {
                 print(json ? JobJson.submitted(job.id()) : job.id());
                 return exit;
             }
-            job.await();
+            boolean sifted = job.await().counters().containsKey(CounterNames.REJECTED_ROWS);
+            if (!sifted && run.line().hasOption("rejects") && !run.line().hasOption("quiet")) {
+                System.err.println("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
+            }
         } catch (JobFailed e) {
             exit = JobReport.exitCode(run.engine().endOf(e));
             if (!json) {

@@ -73,6 +73,7 @@ record JobPage(JobProfile job) {
                                         "Waits for ",
                                         status.waiting().text()),
                         isEmpty(status.note()) ? null : notice("warning", status.note()),
+                        rejects(),
                         failure()),
                 diagnosis(diagnosis),
                 tag("div", waited ? JobsAhead.section(client, status) : null),
@@ -95,6 +96,18 @@ record JobPage(JobProfile job) {
 
     private static boolean isEmpty(String text) {
         return text == null || text.isBlank();
+    }
+
+    private Html rejects() {
+        long rejects = job.status().counters().getOrDefault(CounterNames.REJECTED_ROWS, 0L);
+        return rejects == 0 || job.status().state() != JobState.SUCCEEDED
+                ? null
+                : notice(
+                        "warning",
+                        "It set ",
+                        count(rejects, "bad row"),
+                        " aside. ",
+                        link(Url.anchor("settings"), "See its outputs"));
     }
 
     private Html failure() {
