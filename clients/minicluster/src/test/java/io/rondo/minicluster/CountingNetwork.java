@@ -1,6 +1,7 @@
 package io.rondo.minicluster;
 
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
@@ -28,8 +29,14 @@ record CountingNetwork(RpcNetwork network, Map<String, Integer> calls) implement
         return new RpcClient() {
             @Override
             public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
+                return call(method, request, deadline, null);
+            }
+
+            @Override
+            public <Q, A> CompletableFuture<A> call(
+                    RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
                 calls.merge(method.name(), 1, Integer::sum);
-                return client.call(method, request, deadline);
+                return client.call(method, request, deadline, stamp);
             }
         };
     }

@@ -3,6 +3,7 @@ package io.rondo.minicluster;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
@@ -31,11 +32,17 @@ record LossyNetwork(RpcNetwork network, Random random, int onceIn) implements Rp
         return new RpcClient() {
             @Override
             public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
+                return call(method, request, deadline, null);
+            }
+
+            @Override
+            public <Q, A> CompletableFuture<A> call(
+                    RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
                 RondoException gone = RondoException.retryable(ErrorCode.UNREACHABLE, "lost by the test");
                 if (lost()) {
                     return CompletableFuture.failedFuture(gone);
                 }
-                CompletableFuture<A> answer = client.call(method, request, deadline);
+                CompletableFuture<A> answer = client.call(method, request, deadline, stamp);
                 return lost() ? answer.thenCompose(done -> CompletableFuture.failedFuture(gone)) : answer;
             }
         };

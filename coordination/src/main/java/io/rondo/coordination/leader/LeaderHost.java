@@ -9,6 +9,10 @@ import io.rondo.base.leader.LoopLimits;
 import io.rondo.base.leader.LoopSpec;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.metrics.Monitored;
+import io.rondo.base.rpc.Caller;
+import io.rondo.base.rpc.RequestStamp;
+import io.rondo.base.rpc.RpcFailures;
+import io.rondo.base.rpc.RpcHandler;
 import io.rondo.base.time.Backoff;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Role;
@@ -23,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,6 +219,39 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
 
     /** Like {@link #submit(Object)}, for a caller that may give up: see {@link io.rondo.base.leader.LeaderLoop}. */
     public CompletableFuture<Object> submit(C command, BooleanSupplier gone) {
+        return withLoop(loop -> loop.submit(command, gone));
+    }
+
+    /** The same for a change, of which at most one copy is decided if it has a stamp. */
+    public CompletableFuture<Object> submit(C command, RequestStamp stamp, BooleanSupplier gone) {
+        return withLoop(loop -> loop.submit(command, stamp, gone));
+    }
+
+    /** Throws the ticket that a request's session still needs, so that the request is checked and logged only once. */
+    public void requireTicket(RequestStamp stamp) {
+        Leading<C, R, E> now = leading;
+        Optional<RondoException> ticket =
+                now == null ? Optional.empty() : now.loop().ticketFor(stamp);
+        if (ticket.isPresent() && now.term().mayDecide()) {
+            throw ticket.get();
+        }
+    }
+
+    /** Serves a change whose handler may refuse it before the core. Such a refusal becomes its outcome too. */
+    public <Q, A> CompletableFuture<A> inSession(RpcHandler<Q, A> handler, Q request, Caller caller, Class<A> reply) {
+        requireTicket(caller.stamp());
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(same -> handler.handle(request, caller))
+                .exceptionallyCompose(failure -> {
+                    RondoException refusal = RpcFailures.toRondoException(failure);
+                    return caller.stamp() == null || refusal.kind() == ErrorKind.RETRYABLE
+                            ? CompletableFuture.failedFuture(refusal)
+                            : withLoop(loop -> loop.refuse(refusal, caller.stamp(), caller.gone()))
+                                    .thenApply(reply::cast);
+                });
+    }
+
+    private CompletableFuture<Object> withLoop(Function<GroupCommitLoop<C, R, E>, CompletableFuture<Object>> use) {
         Leading<C, R, E> now = leading;
         if (now == null) {
             return notLeader();
@@ -222,7 +260,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     RondoException.retryable(ErrorCode.SUSPENDED, "The " + role.label() + " waits for ZooKeeper."));
         }
-        return now.loop().submit(command, gone);
+        return use.apply(now.loop());
     }
 
     /**

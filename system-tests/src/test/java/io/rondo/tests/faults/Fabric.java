@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
@@ -76,7 +77,13 @@ final class Fabric implements AutoCloseable {
                 return new RpcClient() {
                     @Override
                     public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
-                        return Fabric.this.call(daemon, peer, method, request, deadline);
+                        return call(method, request, deadline, null);
+                    }
+
+                    @Override
+                    public <Q, A> CompletableFuture<A> call(
+                            RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
+                        return Fabric.this.call(daemon, peer, method, request, deadline, stamp);
                     }
                 };
             }
@@ -97,7 +104,7 @@ final class Fabric implements AutoCloseable {
     }
 
     private <Q, A> CompletableFuture<A> call(
-            Daemon from, Address peer, RpcMethod<Q, A> method, Q request, Duration deadline) {
+            Daemon from, Address peer, RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
         CompletableFuture<A> reply = new CompletableFuture<>();
         Listener listener = listeners.get(peer.port());
         if (!from.awaitRunning() || listener == null || listener.daemon().dead()) {
@@ -109,7 +116,7 @@ final class Fabric implements AutoCloseable {
         CompletableFuture.delayedExecutor(deadline.toMillis(), TimeUnit.MILLISECONDS, threads)
                 .execute(() -> reply.completeExceptionally(late));
         if (!cut.test(from, listener.daemon())) {
-            threads.execute(() -> serve(from, listener, method, request, reply));
+            threads.execute(() -> serve(from, listener, method, request, stamp, reply));
         }
         return reply;
     }
@@ -125,7 +132,12 @@ final class Fabric implements AutoCloseable {
 
     @SuppressWarnings("unchecked")
     private <Q, A> void serve(
-            Daemon from, Listener listener, RpcMethod<Q, A> method, Q request, CompletableFuture<A> reply) {
+            Daemon from,
+            Listener listener,
+            RpcMethod<Q, A> method,
+            Q request,
+            RequestStamp stamp,
+            CompletableFuture<A> reply) {
         Daemon to = listener.daemon();
         RpcServices.Binding<Q, A> binding =
                 (RpcServices.Binding<Q, A>) listener.services().bindings().get(method.name());
@@ -133,7 +145,7 @@ final class Fabric implements AutoCloseable {
             reply.completeExceptionally(
                     RondoException.user(ErrorCode.NO_SUCH_METHOD, method.name() + " is not served there."));
         } else if (to.awaitRunning()) {
-            Caller caller = new Caller(method.callers().iterator().next(), "");
+            Caller caller = new Caller(method.callers().iterator().next(), "").stamped(stamp);
             try {
                 Faults.under(to, () -> binding.handler().handle(request, caller))
                         .whenComplete((answer, failure) -> {
@@ -156,7 +168,12 @@ final class Fabric implements AutoCloseable {
             return;
         }
         Loss loss = losing.get();
-        boolean lost = loss != null && loss.equals(new Loss(from, method.name())) && losing.compareAndSet(loss, null);
+        // The loss is meant for the reply to the request, not for the ticket of its session.
+        boolean ticket = failure != null && asRondo(failure).is(ErrorCode.NO_SESSION);
+        boolean lost = !ticket
+                && loss != null
+                && loss.equals(new Loss(from, method.name()))
+                && losing.compareAndSet(loss, null);
         if (lost) {
             reply.completeExceptionally(RondoException.retryable(ErrorCode.UNREACHABLE, "The reply was lost."));
         } else if (failure == null) {

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Decodes journal entries: the feature level, then the records, each after its length (int32). */
 final class JournalEntries {
+    /** Set in the length of a session's record, which is skipped here. */
+    private static final int OF_SESSIONS = 1 << 30;
+
     private JournalEntries() {}
 
     static <R> List<R> decode(Class<R> type, byte[] entry) {
@@ -18,8 +21,10 @@ final class JournalEntries {
             if (FeatureLevels.isMark(length)) {
                 continue;
             }
-            records.add(wire.decode(entry, rest.position(), length));
-            rest.position(rest.position() + length);
+            if (length < OF_SESSIONS) {
+                records.add(wire.decode(entry, rest.position(), length));
+            }
+            rest.position(rest.position() + (length & ~OF_SESSIONS));
         }
         return records;
     }

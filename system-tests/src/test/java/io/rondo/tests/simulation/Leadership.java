@@ -6,6 +6,7 @@ import io.rondo.base.leader.Core;
 import io.rondo.base.leader.GroupCommitLoop;
 import io.rondo.base.leader.LoopLimits;
 import io.rondo.base.leader.LoopSpec;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Role;
@@ -21,7 +22,8 @@ import java.util.function.Function;
  * recovers the state before it serves, effects start only during their term, and a leader whose loop ends resigns.
  */
 final class Leadership<C, R, E> implements Coordination.TermListener {
-    private static final LoopLimits LIMITS = new LoopLimits(20, 1_900, Duration.ofSeconds(15));
+    private static final LoopLimits LIMITS =
+            new LoopLimits(20, 1_900, Duration.ofSeconds(15), Duration.ofSeconds(12), 8_000);
     private static final int MAX_RECOVERY_MILLIS = 60;
     private static final int MAX_EFFECT_MILLIS = 4;
 
@@ -116,6 +118,10 @@ final class Leadership<C, R, E> implements Coordination.TermListener {
     }
 
     CompletableFuture<Object> submit(C command) {
+        return submit(command, null);
+    }
+
+    CompletableFuture<Object> submit(C command, RequestStamp stamp) {
         if (term == null) {
             String hint = session.leader(role).orElse("");
             return CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, hint));
@@ -123,7 +129,7 @@ final class Leadership<C, R, E> implements Coordination.TermListener {
         if (!term.mayDecide()) {
             return CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.SUSPENDED, role.label()));
         }
-        CompletableFuture<Object> reply = loop.submit(command);
+        CompletableFuture<Object> reply = loop.submit(command, stamp, () -> false);
         turnSoon();
         return reply;
     }

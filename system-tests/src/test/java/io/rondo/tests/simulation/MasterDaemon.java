@@ -4,6 +4,7 @@ import static io.rondo.tests.simulation.SimulatedFailures.watched;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
@@ -114,6 +115,10 @@ final class MasterDaemon extends SimulatedDaemon {
             return longPolls.ask(poll.poll().worker(), () -> hear(poll), reply -> ((Work) reply).worthwhile());
         }
         return leadership.submit(command);
+    }
+
+    CompletableFuture<Object> change(JobCommand command, RequestStamp stamp) {
+        return leadership.submit(command, stamp);
     }
 
     private CompletableFuture<Object> hear(JobCommand.Poll poll) {

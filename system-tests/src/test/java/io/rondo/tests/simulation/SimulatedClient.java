@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.server.core.JobCommand;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Submits one job, perhaps kills it, and waits for its end. After a crash it submits the same job again. */
 final class SimulatedClient extends SimulatedDaemon {
@@ -53,9 +54,8 @@ final class SimulatedClient extends SimulatedDaemon {
     private void setQueue() {
         QueueRule rule = new QueueRule(
                 submission.queue(), 1 + simulation.below(3), 1 + simulation.below(2), simulation.below(3) - 1, "u,v");
-        JobCommand change =
-                new JobCommand.ChangeQueues(new QueueProtocol.ChangeQueues(List.of(rule), List.of(), false));
-        masters.call(TIMEOUT_MILLIS, master -> master.ask(change)).whenComplete(watched((answer, failure) -> {
+        JobCommand rules = new JobCommand.ChangeQueues(new QueueProtocol.ChangeQueues(List.of(rule), List.of(), false));
+        change(rules).whenComplete(watched((answer, failure) -> {
             if (failure == null) {
                 between(1, 5_000, this::submit);
             } else {
@@ -65,14 +65,17 @@ final class SimulatedClient extends SimulatedDaemon {
     }
 
     private void submit() {
-        masters.call(TIMEOUT_MILLIS, master -> master.ask(new JobCommand.Submit(submission)))
-                .whenComplete(watched((answer, failure) -> {
-                    if (failure == null) {
-                        submitted(((Submitted) answer).job());
-                    } else {
-                        again(failure, this::submit);
-                    }
-                }));
+        change(new JobCommand.Submit(submission)).whenComplete(watched((answer, failure) -> {
+            if (failure == null) {
+                submitted(((Submitted) answer).job());
+            } else {
+                again(failure, this::submit);
+            }
+        }));
+    }
+
+    private CompletableFuture<Object> change(JobCommand command) {
+        return masters.change(TIMEOUT_MILLIS, (master, stamp) -> master.change(command, stamp));
     }
 
     private void submitted(String id) {
@@ -113,14 +116,13 @@ final class SimulatedClient extends SimulatedDaemon {
             after(1_000, this::kill);
             return;
         }
-        masters.call(TIMEOUT_MILLIS, master -> master.ask(new JobCommand.Kill(job, "enough", "ann")))
-                .whenComplete(watched((answer, failure) -> {
-                    if (failure == null) {
-                        world.invariants.told((JobStatus) answer);
-                    } else {
-                        again(failure, this::kill);
-                    }
-                }));
+        change(new JobCommand.Kill(job, "enough", "ann")).whenComplete(watched((answer, failure) -> {
+            if (failure == null) {
+                world.invariants.told((JobStatus) answer);
+            } else {
+                again(failure, this::kill);
+            }
+        }));
     }
 
     JobSubmission submission() {

@@ -5,6 +5,7 @@ import static io.rondo.tests.simulation.SimulatedFailures.watched;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Role;
@@ -243,8 +244,12 @@ final class StorageDaemon extends SimulatedDaemon {
     // Requests from other daemons
 
     CompletableFuture<NamespaceReply> ask(NamespaceRequest request) {
+        return ask(request, null);
+    }
+
+    CompletableFuture<NamespaceReply> ask(NamespaceRequest request, RequestStamp stamp) {
         return leadership
-                .submit(new NamespaceCommand.ClientRequest(request))
+                .submit(new NamespaceCommand.ClientRequest(request), stamp)
                 .thenCompose(this::finish)
                 .thenApply(NamespaceReply.class::cast);
     }

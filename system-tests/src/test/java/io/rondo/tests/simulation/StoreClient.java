@@ -7,6 +7,7 @@ import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
+import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.ChunkRequest;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -51,9 +52,10 @@ final class StoreClient {
     CompletableFuture<NamespaceReply> ask(NamespaceRequest request) {
         boolean encoded = world.simulation.onceIn(RECORDS_FOR_BYTES);
         NamespaceRequest travelled = encoded ? REQUESTS.decode(REQUESTS.encode(request)) : request;
-        return namespace
-                .call(TIMEOUT_MILLIS, node -> node.ask(travelled))
-                .thenApply(reply -> encoded ? REPLIES.decode(REPLIES.encode(reply)) : reply);
+        CompletableFuture<NamespaceReply> answer = ChangingRequests.contains(request)
+                ? namespace.change(TIMEOUT_MILLIS, (node, stamp) -> node.ask(travelled, stamp))
+                : namespace.call(TIMEOUT_MILLIS, node -> node.ask(travelled));
+        return answer.thenApply(reply -> encoded ? REPLIES.decode(REPLIES.encode(reply)) : reply);
     }
 
     private CompletableFuture<SlotTable> refreshed() {

@@ -4,10 +4,13 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.ClientSessions;
 import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.LeaderLog;
+import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Calls the namespace leader. Finds it, and retries for the given timeout while there is none. */
@@ -39,6 +43,7 @@ public final class NamespaceClient {
     private final UserIdentity user;
     private final Set<CompletableFuture<NamespaceReply>> sent = ConcurrentHashMap.newKeySet();
     private final KnownLeader leader = new KnownLeader();
+    private final ClientSessions sessions = new ClientSessions();
     private final ChunkTokenCache tokens = new ChunkTokenCache();
 
     /** Completes when the pauses between tries should end. */
@@ -74,7 +79,10 @@ public final class NamespaceClient {
         return () -> same;
     }
 
-    /** Returns the namespace leader's reply, or throws its refusal. Retries temporary failures until the timeout. */
+    /**
+     * Returns the namespace leader's reply, or throws its refusal. Retries temporary failures until the timeout. A
+     * change takes effect at most once; after a RETRYABLE failure it is not known whether it does.
+     */
     public NamespaceReply call(NamespaceRequest request) {
         return call(request, CALL_TIMEOUT);
     }
@@ -84,6 +92,17 @@ public final class NamespaceClient {
      * try.
      */
     public NamespaceReply call(NamespaceRequest request, Duration answerTimeout) {
+        NamespaceRequest own = new NamespaceRequest.AsUser(user, request);
+        if (!ChangingRequests.contains(request)) {
+            return callLeader(node -> node.await(NamespaceProtocol.CALL, own, answerTimeout));
+        }
+        try (ClientSessions.Change change = sessions.begin()) {
+            return callLeader(
+                    node -> change.await(stamp -> node.await(NamespaceProtocol.CALL, own, answerTimeout, stamp)));
+        }
+    }
+
+    private NamespaceReply callLeader(Function<RpcClient, NamespaceReply> call) {
         long end = System.nanoTime() + timeout.toNanos();
         long pause = MIN_PAUSE;
         RondoException failure = null;
@@ -92,8 +111,7 @@ public final class NamespaceClient {
             CompletableFuture<Void> wakeUp = news.get();
             for (Address candidate : candidates()) {
                 try {
-                    NamespaceReply reply = network.client(candidate)
-                            .await(NamespaceProtocol.CALL, new NamespaceRequest.AsUser(user, request), answerTimeout);
+                    NamespaceReply reply = call.apply(network.client(candidate));
                     leader.answered(candidate);
                     LOG.answered(candidate);
                     return tokens.take(reply);
@@ -101,7 +119,7 @@ public final class NamespaceClient {
                     failure = e;
                     LOG.failed(candidate, e);
                     boolean temporary = failure.kind() == ErrorKind.RETRYABLE || failure.is(ErrorCode.NO_SUCH_METHOD);
-                    if (!temporary) {
+                    if (!temporary || failure.is(ErrorCode.OUTCOME_UNKNOWN)) {
                         throw failure;
                     }
                     leader.failed(candidate, failure);
@@ -134,7 +152,7 @@ public final class NamespaceClient {
     }
 
     /**
-     * Sends a request once, without waiting for the reply. Failures are ignored. {@link #awaitSent} waits for all such
+     * Sends a change once, without waiting for the reply. Failures are ignored. {@link #awaitSent} waits for all such
      * requests.
      */
     void send(NamespaceRequest request) {
@@ -145,8 +163,12 @@ public final class NamespaceClient {
         if (sent.size() >= MAX_SENT) {
             awaitSent();
         }
-        CompletableFuture<NamespaceReply> pending = network.client(now.get())
-                .call(NamespaceProtocol.CALL, new NamespaceRequest.AsUser(user, request), CALL_TIMEOUT);
+        RpcClient node = network.client(now.get());
+        NamespaceRequest own = new NamespaceRequest.AsUser(user, request);
+        ClientSessions.Change change = sessions.begin();
+        CompletableFuture<NamespaceReply> pending = change.send(
+                        stamp -> node.call(NamespaceProtocol.CALL, own, CALL_TIMEOUT, stamp))
+                .whenComplete((reply, failure) -> change.close());
         sent.add(pending);
         pending.whenComplete((reply, failure) -> sent.remove(pending));
     }

@@ -8,8 +8,8 @@ import io.rondo.dfs.placement.NodeInfo;
 import java.util.List;
 
 /**
- * Requests to the namespace leader. Those that change something contain an id made by the client, so that a repeated
- * request gets the same reply.
+ * Requests to the namespace leader. {@link ChangingRequests} are sent in a session, so that each takes effect at most
+ * once. Many also contain an id made by the client, by which a leader without sessions knows a recent success.
  */
 public sealed interface NamespaceRequest
         permits NamespaceRequest.Stat,

@@ -9,6 +9,7 @@ import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.Monitored;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
@@ -28,6 +29,7 @@ import io.rondo.dfs.namespace.core.NamespaceEffect;
 import io.rondo.dfs.namespace.core.NamespaceRecord;
 import io.rondo.dfs.namespace.core.NamespaceSearch;
 import io.rondo.dfs.namespace.core.NamespaceSettings;
+import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -64,14 +66,18 @@ public final class NamespaceServer implements AutoCloseable {
     /** Registers the namespace leader's RPC method. */
     public RpcServices bind(AccessControl control, ChunkTokenKeys keys) {
         NamespaceAccess access = new NamespaceAccess(control, keys);
-        return control.services()
-                .on(
-                        NamespaceProtocol.CALL,
-                        (sent, caller) -> access.serve(sent, caller, request -> call(request, caller.gone())));
+        return control.services().on(NamespaceProtocol.CALL, (sent, caller) -> {
+            // Otherwise a request for a token could be given the outcome of another, unchecked.
+            RequestStamp stamp = ChangingRequests.contains(sent) ? caller.stamp() : null;
+            if (host != null) {
+                host.requireTicket(stamp);
+            }
+            return access.serve(sent, caller, request -> call(request, stamp, caller.gone()));
+        });
     }
 
     /** @param gone whether the caller has stopped waiting */
-    private CompletionStage<NamespaceReply> call(NamespaceRequest request, BooleanSupplier gone) {
+    private CompletionStage<NamespaceReply> call(NamespaceRequest request, RequestStamp stamp, BooleanSupplier gone) {
         LeaderHost<NamespaceCommand, NamespaceRecord, NamespaceEffect> now = host;
         if (now == null) {
             return CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, ""));
@@ -80,8 +86,8 @@ public final class NamespaceServer implements AutoCloseable {
         CompletionStage<Object> answer = SnapshotReferences.concern(request)
                 ? CompletableFuture.supplyAsync(references::read, BLOCKING)
                         .thenCompose(now::submit)
-                        .thenCompose(referenced -> now.submit(new NamespaceCommand.ClientRequest(request), gone))
-                : now.submit(new NamespaceCommand.ClientRequest(request), gone);
+                        .thenCompose(referenced -> now.submit(new NamespaceCommand.ClientRequest(request), stamp, gone))
+                : now.submit(new NamespaceCommand.ClientRequest(request), stamp, gone);
         if (leads()) {
             answer.whenComplete((reply, failure) -> metrics.answered(request, begun));
         }

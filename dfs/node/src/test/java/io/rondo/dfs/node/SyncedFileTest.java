@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
@@ -207,12 +208,18 @@ class SyncedFileTest {
             return new RpcClient() {
                 @Override
                 public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
+                    return call(method, request, deadline, null);
+                }
+
+                @Override
+                public <Q, A> CompletableFuture<A> call(
+                        RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
                     CompletableFuture<A> failed =
                             CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.UNREACHABLE, "cut"));
                     if (cut) {
                         return failed;
                     }
-                    CompletableFuture<A> reply = network.client(peer).call(method, request, deadline);
+                    CompletableFuture<A> reply = network.client(peer).call(method, request, deadline, stamp);
                     return losesReply.test(request) ? reply.thenCompose(lost -> failed) : reply;
                 }
             };

@@ -4,9 +4,11 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.ClientSessions;
 import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.LeaderLog;
+import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.wire.Wire;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * Calls the leading jobmaster: follows redirects and retries until the caller's timeout. If a master answers that none
@@ -37,6 +40,7 @@ public final class JobMasterClient {
     private final RpcNetwork network;
     private final String visitor;
     private final KnownLeader leader = new KnownLeader();
+    private final ClientSessions sessions = new ClientSessions();
     private final AtomicInteger next = new AtomicInteger();
 
     public JobMasterClient(List<Address> masters, RpcNetwork network) {
@@ -54,18 +58,26 @@ public final class JobMasterClient {
      * Returns the reply or throws the master's refusal. A RETRYABLE refusal is thrown only after the timeout, and
      * RETRYABLE {@code no-cluster} if no leader has answered by then. If the
      * thread is interrupted, throws RETRYABLE {@code interrupted} at once, and the thread stays interrupted.
+     *
+     * <p>A change takes effect at most once; after a RETRYABLE failure it is not known whether it does.
      */
     public <Q, A> A call(RpcMethod<Q, A> method, Q request, Duration timeout) {
+        if (visitor.isEmpty() && ClientProtocol.CHANGES.contains(method)) {
+            try (ClientSessions.Change change = sessions.begin()) {
+                return callLeader(master -> change.send(stamp -> master.call(method, request, CALL, stamp)), timeout);
+            }
+        }
         if (visitor.isEmpty()) {
-            return callLeader(method, request, timeout);
+            return callLeader(master -> master.call(method, request, CALL), timeout);
         }
         ClientProtocol.VisitorCall call = new ClientProtocol.VisitorCall(
                 visitor, method.name(), Wire.of(method.request()).encode(request));
         return Wire.of(method.reply())
-                .decode(callLeader(ClientProtocol.FOR_VISITOR, call, timeout).reply());
+                .decode(callLeader(master -> master.call(ClientProtocol.FOR_VISITOR, call, CALL), timeout)
+                        .reply());
     }
 
-    private <Q, A> A callLeader(RpcMethod<Q, A> method, Q request, Duration timeout) {
+    private <A> A callLeader(Function<RpcClient, CompletableFuture<A>> call, Duration timeout) {
         long start = System.nanoTime();
         boolean answered = false;
         RondoException refusal = null;
@@ -74,7 +86,7 @@ public final class JobMasterClient {
             Address asked = target();
             RondoException failure;
             try {
-                A reply = network.client(asked).call(method, request, CALL).get();
+                A reply = call.apply(network.client(asked)).get();
                 leader.answered(asked);
                 LOG.answered(asked);
                 return reply;
@@ -85,7 +97,7 @@ public final class JobMasterClient {
                 throw interrupted(e);
             }
             LOG.failed(asked, failure);
-            if (failure.kind() != ErrorKind.RETRYABLE) {
+            if (failure.kind() != ErrorKind.RETRYABLE || failure.is(ErrorCode.OUTCOME_UNKNOWN)) {
                 throw failure;
             }
             leader.failed(asked, failure);

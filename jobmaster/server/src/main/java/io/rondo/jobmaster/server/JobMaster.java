@@ -10,7 +10,9 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcFailures;
+import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
@@ -98,6 +100,7 @@ public final class JobMaster implements AutoCloseable {
         RpcServices services = control.certificates().isEmpty()
                 ? unchecked
                 : parts.add(new JobAccess(control, store, unchecked)).services();
+        ClientProtocol.CHANGES.forEach(method -> serveInSessions(services, method));
         RpcServer server = parts.add(network.serve(settings.bind(), services));
         address = server.address();
         parts.add(coordination
@@ -141,6 +144,16 @@ public final class JobMaster implements AutoCloseable {
         if (ProcessLog.isOfDaemon()) {
             logMembers(coordination.membership());
         }
+    }
+
+    /** Stands before the checks of a caller's rights, so that a late copy cannot pass what an earlier one failed. */
+    private <Q, A> void serveInSessions(RpcServices services, RpcMethod<Q, A> method) {
+        services.around(method, handler -> (request, caller) -> {
+            LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
+            return now == null
+                    ? CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, ""))
+                    : now.inSession(handler, request, caller, method.reply());
+        });
     }
 
     private void logMembers(Membership membership) {
@@ -212,20 +225,20 @@ public final class JobMaster implements AutoCloseable {
                         ClientProtocol.KILL,
                         (request, caller) -> lookup.status(
                                 request.job(),
-                                ask(
+                                change(
                                         caller,
                                         new JobCommand.Kill(request.job(), request.reason(), request.user()),
                                         ClientProtocol.JobStatus.class)))
                 .on(
                         ClientProtocol.REMOVE,
                         (request, caller) ->
-                                ask(caller, new JobCommand.Remove(request.job()), WorkerProtocol.Acknowledged.class))
+                                change(caller, new JobCommand.Remove(request.job()), WorkerProtocol.Acknowledged.class))
                 .on(
                         ClientProtocol.WORKERS,
                         (request, caller) -> ask(caller, new JobCommand.ListWorkers(), ClientProtocol.WorkerList.class))
                 .on(
                         ClientProtocol.DRAIN,
-                        (request, caller) -> ask(
+                        (request, caller) -> change(
                                 caller,
                                 new JobCommand.Drain(request.worker(), request.on()),
                                 WorkerProtocol.Acknowledged.class))
@@ -242,7 +255,7 @@ public final class JobMaster implements AutoCloseable {
                 .on(
                         QueueProtocol.CHANGE,
                         (request, caller) ->
-                                ask(caller, new JobCommand.ChangeQueues(request), WorkerProtocol.Acknowledged.class))
+                                change(caller, new JobCommand.ChangeQueues(request), WorkerProtocol.Acknowledged.class))
                 .on(
                         WorkerProtocol.POLL,
                         (request, caller) -> workerPolls.ask(
@@ -281,7 +294,7 @@ public final class JobMaster implements AutoCloseable {
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))
                 .thenCombine(groupsFor(submission), (last, names) -> new JobCommand.Submit(submission, last, names))
-                .thenCompose(submit -> ask(caller, submit, ClientProtocol.Submitted.class));
+                .thenCompose(submit -> change(caller, submit, ClientProtocol.Submitted.class));
     }
 
     /** Finding groups may start a process, so it is done only where they can matter. */
@@ -320,11 +333,20 @@ public final class JobMaster implements AutoCloseable {
         return ask(command, type, caller.gone());
     }
 
+    /** The same for a method of {@link ClientProtocol#CHANGES}. */
+    private <T> CompletableFuture<T> change(Caller caller, JobCommand command, Class<T> type) {
+        return ask(command, type, caller.stamp(), caller.gone());
+    }
+
     private <T> CompletableFuture<T> ask(JobCommand command, Class<T> type, BooleanSupplier gone) {
+        return ask(command, type, null, gone);
+    }
+
+    private <T> CompletableFuture<T> ask(JobCommand command, Class<T> type, RequestStamp stamp, BooleanSupplier gone) {
         LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
         return now == null
                 ? CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, ""))
-                : now.submit(command, gone).thenApply(type::cast);
+                : now.submit(command, stamp, gone).thenApply(type::cast);
     }
 
     private void tick() {

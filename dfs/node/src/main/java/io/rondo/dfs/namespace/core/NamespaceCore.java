@@ -6,8 +6,11 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.leader.Core;
 import io.rondo.base.leader.Handlers;
+import io.rondo.base.leader.KeptReply;
 import io.rondo.base.leader.SnapshotPages;
+import io.rondo.base.wire.Wire;
 import io.rondo.dfs.chunk.ChunkSnapshotStore;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.RequestDone;
 import io.rondo.dfs.namespace.core.NamespaceRecord.SafeModeSet;
@@ -78,6 +81,11 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     /** A path counts as one more entry for each so many bytes. */
     private static final int BYTES_LISTED = 200;
 
+    /** Chunks of a file in the reply that a session keeps. The client asks for the others. */
+    private static final int KEPT_CHUNKS = 50;
+
+    private static final Wire<ReplyToChange> REPLY = Wire.of(ReplyToChange.class);
+
     private final NamespaceState state;
     private final long epoch;
     /** Not a part of the state, like the liveness of nodes. */
@@ -95,13 +103,16 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     private final boolean awaitNodes;
     private final Handlers<NamespaceRequest, CommandResult<NamespaceRecord, NamespaceEffect>> handlers;
 
+    /** As a session keeps it; one component is null. Components are appended, never reordered. */
+    record ReplyToChange(NamespaceReply.Done done, NamespaceReply.File file) {}
+
     public NamespaceCore(long epoch, NamespaceSettings settings) {
         this(epoch, settings, Runtime.getRuntime().maxMemory());
     }
 
     NamespaceCore(long epoch, NamespaceSettings settings, long heapBytes) {
         this.epoch = epoch;
-        this.state = new NamespaceState(settings.replication());
+        this.state = new NamespaceState(settings);
         this.permissions = new Permissions(state.tree, settings.superuser());
         this.trashMillis = settings.trashMillis();
         this.awaitNodes = settings.awaitNodes();
@@ -393,6 +404,25 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     private CommandResult<NamespaceRecord, NamespaceEffect> answered(NamespaceRecord record, NamespaceReply reply) {
         return CommandResult.of(List.of(record), List.of(), reply);
+    }
+
+    @Override
+    public KeptReply keep(Object reply) {
+        if (reply instanceof NamespaceSnapshot) {
+            return KeptReply.of(SnapshotRules.exportInterrupted());
+        }
+        if (reply instanceof NamespaceReply.File file) {
+            List<ChunkRef> first =
+                    file.chunks().subList(0, Math.min(KEPT_CHUNKS, file.chunks().size()));
+            return KeptReply.of(REPLY.encode(new ReplyToChange(null, new NamespaceReply.File(file.status(), first))));
+        }
+        return KeptReply.of(REPLY.encode(new ReplyToChange((NamespaceReply.Done) reply, null)));
+    }
+
+    @Override
+    public Object recall(byte[] reply) {
+        ReplyToChange kept = REPLY.decode(reply);
+        return kept.file() != null ? kept.file() : kept.done();
     }
 
     @Override

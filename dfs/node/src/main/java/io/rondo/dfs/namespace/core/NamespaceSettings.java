@@ -8,9 +8,20 @@ package io.rondo.dfs.namespace.core;
  * @param superuser the user with all permissions; empty if only the group of administrators has them
  * @param trashMillis how long deleted files stay in the users' trash; 0 if there is no trash
  * @param awaitNodes whether to refuse requests until a storage node has reported its cluster
+ * @param cachedReplies how many replies are kept for clients without sessions
  */
 public record NamespaceSettings(
-        int replication, long deadAfterMillis, String superuser, long trashMillis, boolean awaitNodes) {
+        int replication,
+        long deadAfterMillis,
+        String superuser,
+        long trashMillis,
+        boolean awaitNodes,
+        int cachedReplies) {
+    public NamespaceSettings(
+            int replication, long deadAfterMillis, String superuser, long trashMillis, boolean awaitNodes) {
+        this(replication, deadAfterMillis, superuser, trashMillis, awaitNodes, RetryCache.MAX);
+    }
+
     /** Only the engine is superuser, and there is no trash. */
     public NamespaceSettings(int replication, long deadAfterMillis) {
         this(replication, deadAfterMillis, "rondo");

@@ -75,7 +75,7 @@ final class NamespaceState {
     final ChunkRetention chunkRetention = new ChunkRetention(log, deleteOrders, tree.snapshots(), transactions);
     final RemovedTrees removedTrees = new RemovedTrees(log, tree.snapshots(), chunkRetention);
     final Unsealing unsealing = new Unsealing(log);
-    final RetryCache retryCache = new RetryCache(log);
+    final RetryCache retryCache;
     final SkippedRecords skipped = new SkippedRecords(log);
     final StorageNodes nodes;
     final UndoValue<Boolean> safeMode = new UndoValue<>(log, false);
@@ -84,9 +84,9 @@ final class NamespaceState {
 
     private final TransactionChanges transactionChanges;
 
-    /** @param replication replicas of jobs' outputs */
-    NamespaceState(int replication) {
-        this.nodes = new StorageNodes(log, replication);
+    NamespaceState(NamespaceSettings settings) {
+        this.retryCache = new RetryCache(log, settings.cachedReplies());
+        this.nodes = new StorageNodes(log, settings.replication());
         this.transactionChanges = new TransactionChanges(this);
     }
 

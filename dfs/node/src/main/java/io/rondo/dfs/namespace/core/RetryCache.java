@@ -9,11 +9,12 @@ import java.util.Optional;
 
 /**
  * Replies to the last requests, for clients that ask again after a lost reply. Only a few bytes are kept of each; the
- * rest of the reply is made from the request and the tree.
+ * rest of the reply is made from the request and the tree. A session answers the copies of one call before they get
+ * here, so this serves clients and clusters without sessions, and callers that use an id in a second call.
  */
 final class RetryCache {
     /** As many as are sent in some seconds at the highest rate. */
-    private static final int MAX = 20_000;
+    static final int MAX = 20_000;
 
     /** Follows the id of a request that changed nothing. A new kind of record would need a new feature level. */
     private static final String UNCHANGED = "\0unchanged";
@@ -39,8 +40,8 @@ final class RetryCache {
         }
     }
 
-    RetryCache(UndoLog log) {
-        replies = new RecentMap<>(log, MAX);
+    RetryCache(UndoLog log, int most) {
+        replies = new RecentMap<>(log, most);
     }
 
     void put(String request, CachedReply answer) {

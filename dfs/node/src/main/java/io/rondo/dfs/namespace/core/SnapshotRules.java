@@ -74,12 +74,17 @@ final class SnapshotRules {
         }
     }
 
+    /** The answer to a repeated export: the state of that moment is gone. */
+    static RondoException exportInterrupted() {
+        return RondoException.user(
+                "export-interrupted",
+                "Another namespace leader was elected during the export. Start the export again.");
+    }
+
     /** Takes a snapshot, which keeps all chunks of the export, and replies with the present state. */
     CommandResult<NamespaceRecord, NamespaceEffect> export(NamespaceRequest.Export export, long now) {
         if (state.retryCache.replyToChange(export.request()).isPresent()) {
-            throw RondoException.user(
-                    "export-interrupted",
-                    "Another namespace leader was elected during the export. Start the export again.");
+            throw exportInterrupted();
         }
         requireSnapshotLimit(MAX + RESERVED_FOR_EXPORTS);
         long root = directoryWithout("/", export.snapshot());

@@ -15,7 +15,7 @@ final class Batch<R, E> {
     final List<Reply> replies = new ArrayList<>();
     Optional<Guard> guard = Optional.empty();
     /** The state with this batch and nothing later, if a snapshot is due; else null. */
-    SnapshotPages snapshot;
+    SnapshotContent snapshot;
 
     int bytes;
 

@@ -9,17 +9,21 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The format of a journal entry: the feature level as {@link FeatureLevels#mark} encodes it, then records, each after
  * its length (int32). The records of one decision share an entry if they fit into it; otherwise they fill consecutive
- * entries. Entries of versions without feature levels begin with the first record.
+ * entries. Entries of versions without feature levels begin with the first record. A {@link SessionRecord} has
+ * {@link #OF_SESSIONS} set in its length; all others are the core's.
  */
 final class BatchFormat<R> {
     /** The maximum size of an entry in bytes. */
     static final int MAX = 48 << 10;
 
     private static final int LENGTH = 4;
+    private static final int OF_SESSIONS = 1 << 30;
+    private static final Wire<SessionRecord> SESSIONS = Wire.of(SessionRecord.class);
     /** The bytes of an entry after its level. */
     private static final int ROOM = MAX - Integer.BYTES;
 
@@ -40,15 +44,38 @@ final class BatchFormat<R> {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (R record : decided) {
             requireLevel(record);
-            byte[] encoded = records.encode(record);
-            require(LENGTH + encoded.length);
-            bytes.writeBytes(ByteBuffer.allocate(LENGTH).putInt(encoded.length).array());
-            bytes.writeBytes(encoded);
+            bytes.writeBytes(framed(0, records.encode(record)));
         }
         if (whole) {
             require(bytes.size());
         }
         return bytes.toByteArray();
+    }
+
+    /**
+     * Adds the outcome of a request to the records of its decision. If they do not share an entry, a crash may leave
+     * the records without the outcome. Then a provisional outcome before them keeps the request from running again.
+     */
+    static byte[] withOutcome(byte[] decision, SessionRecord outcome, boolean whole) {
+        byte[] last = framed(OF_SESSIONS, SESSIONS.encode(outcome));
+        int size = decision.length + last.length;
+        if (whole) {
+            require(size);
+        }
+        byte[] first = size <= ROOM ? new byte[0] : framed(OF_SESSIONS, SESSIONS.encode(outcome.provisional()));
+        return ByteBuffer.allocate(first.length + size)
+                .put(first)
+                .put(decision)
+                .put(last)
+                .array();
+    }
+
+    private static byte[] framed(int flags, byte[] record) {
+        require(LENGTH + record.length);
+        return ByteBuffer.allocate(LENGTH + record.length)
+                .putInt(flags | record.length)
+                .put(record)
+                .array();
     }
 
     /** Refuses a record that a leader of the previous version could not read. */
@@ -105,7 +132,7 @@ final class BatchFormat<R> {
     private static int cut(byte[] decision, List<byte[]> entries) {
         int from = 0;
         for (int at = 0; decision.length - from > ROOM; ) {
-            int end = at + LENGTH + ByteBuffer.wrap(decision).getInt(at);
+            int end = at + LENGTH + (ByteBuffer.wrap(decision).getInt(at) & ~OF_SESSIONS);
             if (end - from > ROOM) {
                 entries.add(Arrays.copyOfRange(decision, from, at));
                 from = at;
@@ -115,19 +142,27 @@ final class BatchFormat<R> {
         return from;
     }
 
-    /** Throws USER {@code wrong-version} for an entry of a later version. */
-    List<R> decode(byte[] entry) {
+    /**
+     * Returns the core's records, and gives those of sessions to {@code sessions}. Throws USER {@code wrong-version}
+     * for an entry of a later version.
+     */
+    List<R> decode(byte[] entry, Consumer<SessionRecord> sessions) {
         List<R> decoded = new ArrayList<>();
         for (int at = afterLevel(entry); at < entry.length; ) {
-            int length =
+            int header =
                     entry.length - at < LENGTH ? -1 : ByteBuffer.wrap(entry).getInt(at);
+            int length = header & ~OF_SESSIONS;
             if (length < 0 || length > entry.length - at - LENGTH) {
                 throw new RondoException(
                         ErrorKind.INTERNAL,
                         "journal-damaged",
                         "A journal's entry of " + entry.length + " bytes has no whole record at " + at + ".");
             }
-            decoded.add(records.decode(entry, at + LENGTH, length));
+            if (header == length) {
+                decoded.add(records.decode(entry, at + LENGTH, length));
+            } else {
+                sessions.accept(SESSIONS.decode(entry, at + LENGTH, length));
+            }
             at += LENGTH + length;
         }
         return decoded;

@@ -64,15 +64,15 @@ final class Compaction {
     }
 
     /** Stores a snapshot of the current state, which must consist of all batches appended so far. */
-    void start(SnapshotPages snapshot) {
+    void start(SnapshotContent snapshot) {
         running = true;
         long end = journal.end();
         background.execute(() -> store(snapshot, end));
     }
 
-    private void store(SnapshotPages snapshot, long end) {
+    private void store(SnapshotContent snapshot, long end) {
         try {
-            journal.compact(new PagedSnapshot(snapshot, journal.level()), end);
+            journal.compact(snapshot, end);
             loop.accept(this::succeeded);
         } catch (RuntimeException | Error e) {
             loop.accept(() -> failed(e));

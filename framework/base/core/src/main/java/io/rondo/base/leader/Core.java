@@ -45,6 +45,19 @@ public interface Core<C, R, E> {
         return Optional.empty();
     }
 
+    /**
+     * Returns what later copies of a request are answered, if the first got this reply in a client's session. Refusals
+     * are kept without the core.
+     */
+    default KeptReply keep(Object reply) {
+        return KeptReply.unknown();
+    }
+
+    /** Decodes a reply that {@link #keep} has encoded. */
+    default Object recall(byte[] reply) {
+        throw new IllegalStateException("this core keeps no replies");
+    }
+
     /** Returns the effects that a new leader must run again after recovery. They follow from the state alone. */
     List<E> resume(long nowMillis);
 

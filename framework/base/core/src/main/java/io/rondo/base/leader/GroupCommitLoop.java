@@ -5,13 +5,16 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.Mailbox.PendingCommand;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +30,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A guarded decision is appended alone. It waits until no append is in flight. All later commands wait until it is
  * settled, because its records are undone if a condition does not hold.
+ *
+ * <p>A command in a client's session is decided at most once. Its outcome is journaled with its records, also if it
+ * has none or is refused, unless the refusal is temporary. Later copies get that outcome: see {@link SessionTable}.
  */
 public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitLoop.class);
@@ -44,6 +50,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private final Consumer<RondoException> onEnd;
     private final Mailbox<C> mailbox = new Mailbox<>();
     private final Compaction compaction;
+    private final SessionTable sessions;
+    private final boolean hasSessions;
     private final StallDetector stallDetector;
     private final Thread thread;
 
@@ -54,6 +62,17 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private Batch<R, E> inFlight;
     /** A command whose decision is guarded. It is decided again when no append is in flight. */
     private PendingCommand<C> guardedCommand;
+
+    /** The guarded decision that is being appended, if it belongs to a session; else null. */
+    private GuardedOutcome<C> guardedOutcome;
+
+    /** The sessions' time at the reading {@code recoveredNanos} of the clock. */
+    private long recoveredTime;
+
+    private long recoveredNanos;
+
+    /** @param outcome holds only if the guard does */
+    private record GuardedOutcome<C>(PendingCommand<C> pending, SessionRecord outcome, Object replyIfRefused) {}
 
     /** A command that the core sent to itself, and the effect that meant it. */
     private record FollowUp<C, E>(PendingCommand<C> pending, E effect) {}
@@ -68,6 +87,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         this.journaled = spec.journaled();
         this.onEnd = spec.onEnd();
         this.compaction = new Compaction(name, journal, clock, limits, background, mailbox::post);
+        this.sessions = new SessionTable(limits);
+        this.hasSessions = journal.level() >= SessionTable.LEVEL;
         this.stallDetector = new StallDetector(name, clock, limits.stall());
         this.thread = new DaemonThreads(name).newThread(this::run);
     }
@@ -107,13 +128,48 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     }
 
     private void recover() {
-        new Recovery<>(name, core, journal, format).run();
+        new Recovery<>(name, core, sessions, journal, format).run();
+        recoveredTime = sessions.time();
+        recoveredNanos = clock.nanos();
         core.resume(clock.millis()).forEach(effects);
     }
 
     @Override
     public CompletableFuture<Object> submit(C command, BooleanSupplier gone) {
         return mailbox.submit(command, gone);
+    }
+
+    /**
+     * Submits a command in a client's session. Without a stamp, or until the cluster has the feature level of
+     * sessions, it is decided like any other.
+     */
+    public CompletableFuture<Object> submit(C command, RequestStamp stamp, BooleanSupplier gone) {
+        return submit(command, null, stamp, gone);
+    }
+
+    /**
+     * Makes a refusal from outside the core the outcome of a request, unless it has one. Completes like {@link
+     * #submit}.
+     */
+    public CompletableFuture<Object> refuse(RondoException refusal, RequestStamp stamp, BooleanSupplier gone) {
+        return stamp == null || !hasSessions
+                ? CompletableFuture.failedFuture(refusal)
+                : submit(null, refusal, stamp, gone);
+    }
+
+    private CompletableFuture<Object> submit(
+            C command, RondoException refusal, RequestStamp stamp, BooleanSupplier gone) {
+        Optional<RondoException> ticket = ticketFor(stamp);
+        return ticket.isPresent()
+                ? CompletableFuture.failedFuture(ticket.get())
+                : mailbox.submit(new PendingCommand<>(command, gone, hasSessions ? stamp : null, refusal));
+    }
+
+    /** Returns RETRYABLE {@code no-session}, whose message is a ticket, if a request's session still needs one. */
+    public Optional<RondoException> ticketFor(RequestStamp stamp) {
+        return hasSessions && stamp != null && stamp.ticket() == RequestStamp.NO_TICKET
+                ? Optional.of(RondoException.retryable(ErrorCode.NO_SESSION, Long.toString(sessions.ticket())))
+                : Optional.empty();
     }
 
     private void run() {
@@ -203,12 +259,28 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     }
 
     private void decide(PendingCommand<C> pending) {
+        if (pending.stamp() != null && answerCopy(pending)) {
+            return;
+        }
         CommandResult<R, E> decision = decision(pending);
         if (decision.guard().isPresent() && !allDurable()) {
             guardedCommand = pending;
             return;
         }
         accept(pending, decision);
+    }
+
+    /** Answers a request that its session does not let run. Returns false if it is to be decided. */
+    private boolean answerCopy(PendingCommand<C> pending) {
+        Optional<KeptReply> earlier;
+        try {
+            earlier = sessions.earlier(pending.stamp());
+        } catch (RondoException e) {
+            answer(pending, e);
+            return true;
+        }
+        earlier.ifPresent(kept -> answer(pending, kept.recall(core)));
+        return earlier.isPresent();
     }
 
     private void decide(FollowUp<C, E> followUp) {
@@ -223,7 +295,9 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     /** A refusal depends on the state like any other reply. So it is also released only when that state is durable. */
     private CommandResult<R, E> decision(PendingCommand<C> pending) {
         try {
-            return core.decide(pending.command(), clock.millis());
+            return pending.refusal() != null
+                    ? CommandResult.reply(pending.refusal())
+                    : core.decide(pending.command(), clock.millis());
         } catch (RondoException e) {
             return CommandResult.reply(e);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -232,7 +306,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     }
 
     private static RondoException failed(PendingCommand<?> pending, Throwable e) {
-        LOG.error("a command failed: {}", pending.command().getClass().getSimpleName(), e);
+        Object subject = pending.refusal() != null ? pending.refusal() : pending.command();
+        LOG.error("a command failed: {}", subject.getClass().getSimpleName(), e);
         return new RondoException(ErrorKind.INTERNAL, "command-failed", "The leader could not decide: " + e, e);
     }
 
@@ -245,8 +320,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             for (E effect : decision.effects()) {
                 core.followUp(effect)
                         .ifPresentOrElse(
-                                command -> commands.add(new FollowUp<>(
-                                        new PendingCommand<>(command, new CompletableFuture<>(), () -> false), effect)),
+                                command -> commands.add(
+                                        new FollowUp<>(new PendingCommand<>(command, () -> false), effect)),
                                 () -> external.add(effect));
             }
             if (accept(pending, decision, external)) {
@@ -259,8 +334,13 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private boolean accept(PendingCommand<C> pending, CommandResult<R, E> decision, List<E> external) {
         boolean guarded = decision.guard().isPresent();
         byte[] encoded;
+        SessionRecord outcome = null;
         try {
             encoded = format.encode(decision.records(), guarded);
+            if (isOutcome(pending, decision.reply())) {
+                outcome = outcome(pending.stamp(), decision.reply());
+                encoded = BatchFormat.withOutcome(encoded, outcome, guarded);
+            }
         } catch (RondoException e) {
             refuse(pending, e);
             return false;
@@ -282,8 +362,25 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         if (!guarded) {
             core.commit();
         }
+        if (outcome != null && guarded) {
+            guardedOutcome = new GuardedOutcome<>(pending, outcome, decision.replyIfRefused());
+        } else if (outcome != null) {
+            sessions.apply(outcome);
+        }
         open.add(decision, external, encoded, pending.reply());
         return true;
+    }
+
+    /** After a temporary refusal, the client sends the same request again. */
+    private static boolean isOutcome(PendingCommand<?> pending, Object reply) {
+        return pending.stamp() != null
+                && !(reply instanceof RondoException refusal && refusal.kind() == ErrorKind.RETRYABLE);
+    }
+
+    private SessionRecord outcome(RequestStamp stamp, Object reply) {
+        KeptReply kept = reply instanceof RondoException refusal ? KeptReply.of(refusal) : core.keep(reply);
+        long now = recoveredTime + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - recoveredNanos);
+        return sessions.record(stamp, kept, now);
     }
 
     /**
@@ -302,7 +399,16 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     }
 
     private void refuse(PendingCommand<C> pending, RondoException reason) {
-        open.add(CommandResult.reply(reason), List.of(), new byte[0], pending.reply());
+        if (isOutcome(pending, reason)) {
+            accept(pending, CommandResult.reply(reason), List.of());
+        } else {
+            answer(pending, reason);
+        }
+    }
+
+    /** Replies without a record. */
+    private void answer(PendingCommand<C> pending, Object reply) {
+        open.add(CommandResult.reply(reply), List.of(), new byte[0], pending.reply());
     }
 
     /** Appends the open batch. Returns false if the batch is empty or another one is in flight. */
@@ -318,18 +424,18 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         }
         inFlight = batch;
         // Under load some decision is always in flight. The state now consists of the journal and this batch, so its
-        // snapshot can replace both when the batch is durable.
-        if (compaction.due()) {
+        // snapshot can replace both when the batch is durable. But the sessions lack a guarded outcome until then.
+        if (compaction.due() && guardedOutcome == null) {
             snapshot(state -> batch.snapshot = state);
         }
         append(batch, format.entries(batch.encoded), 0);
         return true;
     }
 
-    private void snapshot(Consumer<SnapshotPages> use) {
-        SnapshotPages state;
+    private void snapshot(Consumer<SnapshotContent> use) {
+        SnapshotContent state;
         try {
-            state = core.capture();
+            state = new PagedSnapshot(sessions.capture(), core.capture(), journal.level());
         } catch (RuntimeException e) {
             compaction.failed(e);
             return;
@@ -358,10 +464,19 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             throw new IllegalStateException("an append without conditions was refused");
         }
         inFlight = null;
+        GuardedOutcome<C> ofSession = guardedOutcome;
+        guardedOutcome = null;
         if (!durable) {
             core.rollback();
-            batch.replies.forEach(reply -> mailbox.settle(reply.future(), reply.replyIfRefused()));
+            if (ofSession != null) {
+                accept(ofSession.pending(), CommandResult.reply(ofSession.replyIfRefused()), List.of());
+            } else {
+                batch.replies.forEach(reply -> mailbox.settle(reply.future(), reply.replyIfRefused()));
+            }
             return;
+        }
+        if (ofSession != null) {
+            sessions.apply(ofSession.outcome());
         }
         if (guarded) {
             core.commit();

@@ -2,6 +2,7 @@ package io.rondo.base.leader;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.RequestStamp;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -20,8 +21,23 @@ final class Mailbox<C> {
      * A command and its open reply.
      *
      * @param gone whether the caller no longer waits for the reply
+     * @param stamp null outside a session
+     * @param refusal null unless the request was refused before it became a command; then it has none
      */
-    record PendingCommand<C>(C command, CompletableFuture<Object> reply, BooleanSupplier gone) {}
+    record PendingCommand<C>(
+            C command,
+            CompletableFuture<Object> reply,
+            BooleanSupplier gone,
+            RequestStamp stamp,
+            RondoException refusal) {
+        PendingCommand(C command, BooleanSupplier gone, RequestStamp stamp, RondoException refusal) {
+            this(command, new CompletableFuture<>(), gone, stamp, refusal);
+        }
+
+        PendingCommand(C command, BooleanSupplier gone) {
+            this(command, gone, null, null);
+        }
+    }
 
     /** The maximum number of waiting commands. Further ones are refused, and their callers try again. */
     static final int MAX_COMMANDS = 100_000;
@@ -41,7 +57,11 @@ final class Mailbox<C> {
     }
 
     CompletableFuture<Object> submit(C command, BooleanSupplier gone) {
-        CompletableFuture<Object> reply = new CompletableFuture<>();
+        return submit(new PendingCommand<>(command, gone));
+    }
+
+    CompletableFuture<Object> submit(PendingCommand<C> pending) {
+        CompletableFuture<Object> reply = pending.reply();
         synchronized (this) {
             if (++unswept >= MIN_TO_SWEEP && unswept > commands.size() / 2) {
                 commands.removeIf(this::isAbandoned); // abandoned commands would pile up while nothing is decided
@@ -53,7 +73,7 @@ final class Mailbox<C> {
                 return reply;
             }
             if (!ended) {
-                commands.add(new PendingCommand<>(command, reply, gone));
+                commands.add(pending);
                 openReplies.add(reply);
                 notifyAll();
                 return reply;

@@ -16,26 +16,35 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
  * The format of both leaders' snapshots: {@code magic int32, feature level int32, (length int32, page)*, -1 int32,
- * CRC-32C of everything before int32}. It is written and read one page at a time.
+ * CRC-32C of everything before int32}. It is written and read one page at a time. Pages of the clients'
+ * sessions come first, and have {@link #OF_SESSIONS} set in their length. An export has none.
  */
 public final class PagedSnapshot implements SnapshotContent {
     /** Older formats never begin with this number, but with a length below 256 MiB or a small tag. */
     private static final int MAGIC = 0x526f5370;
 
     private static final int END = -1;
+    private static final int OF_SESSIONS = 1 << 30;
 
+    private final SnapshotPages sessions;
     private final SnapshotPages pages;
     private final int level;
     private int checksum;
 
     /** @param level the feature level of the pages */
     public PagedSnapshot(SnapshotPages pages, int level) {
+        this(none -> {}, pages, level);
+    }
+
+    PagedSnapshot(SnapshotPages sessions, SnapshotPages pages, int level) {
+        this.sessions = sessions;
         this.pages = pages;
         this.level = level;
     }
@@ -47,7 +56,8 @@ public final class PagedSnapshot implements SnapshotContent {
         data.writeInt(MAGIC);
         data.writeInt(level);
         try {
-            pages.writeTo(page -> write(data, page));
+            sessions.writeTo(page -> write(data, OF_SESSIONS, page));
+            pages.writeTo(page -> write(data, 0, page));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -57,7 +67,7 @@ public final class PagedSnapshot implements SnapshotContent {
         data.flush();
     }
 
-    private static void write(DataOutputStream data, byte[] page) {
+    private static void write(DataOutputStream data, int flags, byte[] page) {
         if (page.length > SnapshotPages.MAX_BYTES) {
             throw new RondoException(
                     ErrorKind.INTERNAL,
@@ -65,7 +75,7 @@ public final class PagedSnapshot implements SnapshotContent {
                     "A page of a snapshot has " + page.length + " bytes and could not be read again.");
         }
         try {
-            data.writeInt(page.length);
+            data.writeInt(flags | page.length);
             data.write(page);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -74,7 +84,7 @@ public final class PagedSnapshot implements SnapshotContent {
 
     @Override
     public void check(InputStream stored) throws IOException {
-        Reader reader = new Reader(stored);
+        Reader reader = new Reader(stored, skipped -> {});
         reader.skipRest();
         if (reader.checksum != checksum) {
             throw new IOException("The stored snapshot differs from the one that was written.");
@@ -83,18 +93,23 @@ public final class PagedSnapshot implements SnapshotContent {
 
     /** Reads a stored snapshot to its end. Throws IOException if it is damaged, incomplete or not a snapshot. */
     public static void requireWhole(InputStream stored) throws IOException {
-        new Reader(stored).skipRest();
+        new Reader(stored, skipped -> {}).skipRest();
     }
 
     /** Restores a core from a snapshot in this format or in the one before. */
     public static void restore(Core<?, ?, ?> core, InputStream stored) throws IOException {
+        restore(core, skipped -> {}, stored);
+    }
+
+    /** @param sessions takes the pages of the clients' sessions */
+    static void restore(Core<?, ?, ?> core, Consumer<byte[]> sessions, InputStream stored) throws IOException {
         byte[] magic = stored.readNBytes(Integer.BYTES);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(magic), stored);
         if (magic.length < Integer.BYTES || ByteBuffer.wrap(magic).getInt() != MAGIC) {
             core.restoreUnpaged(whole.readAllBytes());
             return;
         }
-        Reader reader = new Reader(whole);
+        Reader reader = new Reader(whole, sessions);
         core.restore(reader);
         reader.skipRest(); // to check the checksum at the end
     }
@@ -110,17 +125,30 @@ public final class PagedSnapshot implements SnapshotContent {
         /** Set when the end has been read. */
         private int checksum;
 
-        Reader(InputStream in) throws IOException {
+        Reader(InputStream in, Consumer<byte[]> sessions) throws IOException {
             data = new DataInputStream(new CheckedInputStream(in, sum));
             if (data.readInt() != MAGIC) {
                 throw new IOException("This is not a snapshot.");
             }
             FeatureLevels.SUPPORTED.require("This snapshot", data.readInt());
-            readLength();
+            int length = data.readInt();
+            while (length >= OF_SESSIONS && length - OF_SESSIONS <= SnapshotPages.MAX_BYTES) {
+                sessions.accept(readPage(length - OF_SESSIONS));
+                length = data.readInt();
+            }
+            expect(length);
         }
 
-        private void readLength() throws IOException {
-            nextLength = data.readInt();
+        private byte[] readPage(int length) throws IOException {
+            byte[] page = data.readNBytes(length);
+            if (page.length < length) {
+                throw new EOFException("The snapshot is cut short.");
+            }
+            return page;
+        }
+
+        private void expect(int length) throws IOException {
+            nextLength = length;
             if (nextLength == END) {
                 int expected = (int) sum.getValue();
                 checksum = data.readInt();
@@ -153,11 +181,8 @@ public final class PagedSnapshot implements SnapshotContent {
                 throw new NoSuchElementException();
             }
             try {
-                byte[] page = data.readNBytes(nextLength);
-                if (page.length < nextLength) {
-                    throw new EOFException("The snapshot is cut short.");
-                }
-                readLength();
+                byte[] page = readPage(nextLength);
+                expect(data.readInt());
                 return page;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -18,13 +18,15 @@ final class Recovery<R> {
 
     private final String name;
     private final Core<?, R, ?> core;
+    private final SessionTable sessions;
     private final Journal journal;
     private final BatchFormat<R> format;
     private int setAside;
 
-    Recovery(String name, Core<?, R, ?> core, Journal journal, BatchFormat<R> format) {
+    Recovery(String name, Core<?, R, ?> core, SessionTable sessions, Journal journal, BatchFormat<R> format) {
         this.name = name;
         this.core = core;
+        this.sessions = sessions;
         this.journal = journal;
         this.format = format;
     }
@@ -33,18 +35,18 @@ final class Recovery<R> {
         Journal.Recovered recovered = journal.recover();
         restore(recovered);
         for (byte[] batch : recovered.batches()) {
-            format.decode(batch).forEach(this::apply);
+            format.decode(batch, sessions::apply).forEach(this::apply);
         }
         if (setAside > 0) {
             LOG.warn("{}: {} records of the journal could not be applied and were set aside", name, setAside);
-            journal.compact(new PagedSnapshot(core.capture(), journal.level()), journal.end());
+            journal.compact(new PagedSnapshot(sessions.capture(), core.capture(), journal.level()), journal.end());
         }
     }
 
     private void restore(Journal.Recovered recovered) {
         try (InputStream snapshot = recovered.snapshot()) {
             if (snapshot != null) {
-                PagedSnapshot.restore(core, snapshot);
+                PagedSnapshot.restore(core, sessions::restore, snapshot);
                 core.commit();
             }
         } catch (IOException | UncheckedIOException e) {

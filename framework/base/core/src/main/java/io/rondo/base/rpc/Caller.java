@@ -14,8 +14,21 @@ import java.util.function.BooleanSupplier;
  * @param serial the serial number of that certificate, in hexadecimal; empty if it is not known
  * @param address the caller's IP address; empty within a process
  * @param gone whether the caller no longer waits for the reply, as it has disconnected or its deadline has passed
+ * @param stamp the request's place in the caller's session; null if it has none
  */
-public record Caller(PeerRole role, String job, String name, String serial, String address, BooleanSupplier gone) {
+public record Caller(
+        PeerRole role,
+        String job,
+        String name,
+        String serial,
+        String address,
+        BooleanSupplier gone,
+        RequestStamp stamp) {
+    /** A caller without a session. */
+    public Caller(PeerRole role, String job, String name, String serial, String address, BooleanSupplier gone) {
+        this(role, job, name, serial, address, gone, null);
+    }
+
     /** A caller within this process. */
     public Caller(PeerRole role, String job, BooleanSupplier gone) {
         this(role, job, "", "", "", gone);
@@ -48,16 +61,20 @@ public record Caller(PeerRole role, String job, String name, String serial, Stri
     }
 
     public Caller showing(X509Certificate certificate) {
-        return new Caller(role, job, name, certificate.getSerialNumber().toString(16), address, gone);
+        return new Caller(role, job, name, certificate.getSerialNumber().toString(16), address, gone, stamp);
     }
 
     public Caller until(BooleanSupplier givesUp) {
-        return new Caller(role, job, name, serial, address, givesUp);
+        return new Caller(role, job, name, serial, address, givesUp, stamp);
+    }
+
+    public Caller stamped(RequestStamp place) {
+        return new Caller(role, job, name, serial, address, gone, place);
     }
 
     /** This daemon as it acts for a person, and for a job unless that is empty. */
     public Caller actingFor(String person, String ofJob) {
-        return new Caller(role, ofJob, person, serial, address, gone);
+        return new Caller(role, ofJob, person, serial, address, gone, stamp);
     }
 
     /** Whether a certificate proves the name. Without certificates, all callers belong to the cluster's owner. */

@@ -44,12 +44,19 @@ public final class InProcessNetwork implements RpcNetwork {
         return new RpcClient() {
             @Override
             public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
-                return InProcessNetwork.this.call(peer, method, request, deadline);
+                return call(method, request, deadline, null);
+            }
+
+            @Override
+            public <Q, A> CompletableFuture<A> call(
+                    RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
+                return InProcessNetwork.this.call(peer, method, request, deadline, stamp);
             }
         };
     }
 
-    private <Q, A> CompletableFuture<A> call(Address peer, RpcMethod<Q, A> method, Q request, Duration deadline) {
+    private <Q, A> CompletableFuture<A> call(
+            Address peer, RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
         CompletableFuture<A> reply = new CompletableFuture<>();
         RpcServices services = listeners.get(peer.port());
         if (services == null) {
@@ -57,7 +64,7 @@ public final class InProcessNetwork implements RpcNetwork {
                     RondoException.retryable(ErrorCode.UNREACHABLE, "Nothing listens at " + peer + "."));
             return reply;
         }
-        threads.execute(() -> handle(services, method, request, reply));
+        threads.execute(() -> handle(services, method, request, stamp, reply));
         RondoException late = RondoException.retryable(
                 ErrorCode.DEADLINE_EXCEEDED, method.name() + " at " + peer + " took too long.");
         CompletableFuture.delayedExecutor(deadline.toMillis(), TimeUnit.MILLISECONDS, threads)
@@ -67,7 +74,7 @@ public final class InProcessNetwork implements RpcNetwork {
 
     @SuppressWarnings("unchecked")
     private static <Q, A> void handle(
-            RpcServices services, RpcMethod<Q, A> method, Q request, CompletableFuture<A> reply) {
+            RpcServices services, RpcMethod<Q, A> method, Q request, RequestStamp stamp, CompletableFuture<A> reply) {
         RpcServices.Binding<Q, A> binding =
                 (RpcServices.Binding<Q, A>) services.bindings().get(method.name());
         if (binding == null) {
@@ -78,7 +85,7 @@ public final class InProcessNetwork implements RpcNetwork {
         try {
             PeerRole role = Collections.max(method.callers()); // the order of a Set differs from run to run
             binding.handler()
-                    .handle(request, new Caller(role, "", reply::isDone))
+                    .handle(request, new Caller(role, "", reply::isDone).stamped(stamp))
                     .whenComplete((answer, failure) -> {
                         if (failure == null) {
                             reply.complete(answer);

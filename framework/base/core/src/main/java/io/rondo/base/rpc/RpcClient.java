@@ -22,6 +22,18 @@ public interface RpcClient {
         return result(call(method, request, deadline));
     }
 
+    /**
+     * Calls once within a session: the handler finds the stamp in its {@link Caller}. A client that wraps another must
+     * pass it on. By default it is dropped, as by a version without sessions.
+     */
+    default <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
+        return call(method, request, deadline);
+    }
+
+    default <Q, A> A await(RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
+        return result(call(method, request, deadline, stamp));
+    }
+
     /** Waits for a call. Returns its reply or throws its failure. */
     static <A> A result(CompletableFuture<A> call) {
         try {

@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The methods that one server offers. Built once, then passed to {@link RpcNetwork#serve}. */
 public final class RpcServices {
@@ -21,6 +22,12 @@ public final class RpcServices {
         if (bindings.putIfAbsent(method.name(), new Binding<>(method, handler)) != null) {
             throw new IllegalArgumentException("two handlers for the method " + method.name());
         }
+        return this;
+    }
+
+    /** Replaces the handler of a method that is offered here by one that wraps it. */
+    public <Q, A> RpcServices around(RpcMethod<Q, A> method, UnaryOperator<RpcHandler<Q, A>> wrapping) {
+        bindings.put(method.name(), new Binding<>(method, wrapping.apply(handler(method))));
         return this;
     }
 

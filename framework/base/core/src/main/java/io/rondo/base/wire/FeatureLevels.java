@@ -18,7 +18,7 @@ public record FeatureLevels(int oldest, int newest) {
      * The levels of this version. A new kind of record needs a higher {@code newest}, and the annotation {@link
      * Since}.
      */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 2);
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 3);
 
     private static final Pattern ANNOUNCED = Pattern.compile("(\\d{1,5})-(\\d{1,5})");
     /** Stands for versions without feature levels. */

@@ -335,7 +335,7 @@ class GroupCommitLoopTest {
                 "not-finalised",
                 assertThrows(RondoException.class, () -> before.encode(decided, true))
                         .code());
-        assertEquals(decided, before.decode(new BatchFormat<>(wire, 2).encode(decided, true)));
+        assertEquals(decided, before.decode(new BatchFormat<>(wire, 2).encode(decided, true), none -> {}));
     }
 
     @Test
@@ -344,14 +344,14 @@ class GroupCommitLoopTest {
         List<Added> decided = List.of(new Added(7, ""));
         BatchFormat<Added> format = new BatchFormat<>(Wire.of(Added.class), 1);
         byte[] withoutLevel = format.encode(decided, true);
-        assertEquals(decided, format.decode(withoutLevel));
+        assertEquals(decided, format.decode(withoutLevel, none -> {}));
         assertEquals(
-                decided, format.decode(format.entries(List.of(withoutLevel)).get(0)));
+                decided, format.decode(format.entries(List.of(withoutLevel)).get(0), none -> {}));
         int next = FeatureLevels.SUPPORTED.newest() + 1;
         byte[] later = new BatchFormat<>(Wire.of(Added.class), next)
                 .entries(List.of(withoutLevel))
                 .get(0);
-        RondoException refused = assertThrows(RondoException.class, () -> format.decode(later));
+        RondoException refused = assertThrows(RondoException.class, () -> format.decode(later, none -> {}));
         assertEquals("wrong-version", refused.code());
         assertTrue(refused.getMessage().contains("level " + next), refused::getMessage);
     }
@@ -442,7 +442,8 @@ class GroupCommitLoopTest {
         byte[] cut = {0, 0, 0, 9, 1};
         assertEquals(
                 "journal-damaged",
-                assertThrows(RondoException.class, () -> format.decode(cut)).code());
+                assertThrows(RondoException.class, () -> format.decode(cut, none -> {}))
+                        .code());
     }
 
     @Test

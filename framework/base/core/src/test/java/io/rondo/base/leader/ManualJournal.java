@@ -35,6 +35,7 @@ final class ManualJournal implements Journal {
     final BlockingQueue<Append> appends = new LinkedBlockingQueue<>();
     final BlockingQueue<Snapshot> snapshots = new LinkedBlockingQueue<>();
     volatile boolean leaseHolds = true;
+    volatile int level = FeatureLevels.SUPPORTED.newest();
     /** If true, storing a snapshot fails. */
     volatile boolean refusing;
 
@@ -91,7 +92,7 @@ final class ManualJournal implements Journal {
 
     @Override
     public int level() {
-        return FeatureLevels.SUPPORTED.newest();
+        return level;
     }
 
     @Override

@@ -106,6 +106,17 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
     }
 
     @Override
+    public KeptReply keep(Object reply) {
+        return KeptReply.of(reply.toString().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Override
+    public Object recall(byte[] reply) {
+        String text = new String(reply, StandardCharsets.US_ASCII);
+        return text.equals("refused") ? text : Long.valueOf(text);
+    }
+
+    @Override
     public void apply(Added record) {
         if (record.equals(POISON)) {
             throw new IllegalStateException("poison");

@@ -1,6 +1,7 @@
 package io.rondo.base.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,6 +11,7 @@ import io.rondo.base.leader.Await;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -159,5 +161,13 @@ public abstract class RpcContract {
         RondoException gone = failure(ECHO, "", LONG);
         assertEquals(ErrorKind.RETRYABLE, gone.kind());
         assertEquals("unreachable", gone.code());
+    }
+
+    @Test
+    void theHandlerSeesTheStampOfARequest() {
+        RequestStamp stamp = new RequestStamp(new UUID(-1, 2), 3, 5, 4);
+        CompletableFuture<Text> reply = network.client(server.address()).call(SILENT, new Text(""), LONG, stamp);
+        assertEquals(stamp, waiting.join().stamp());
+        assertFalse(reply.isDone());
     }
 }

@@ -19,8 +19,14 @@ class BatchFuzzTest {
         List<Added> records = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             good.add(format.encode(records, true));
+            SessionRecord outcome = new SessionRecord(i, -i, 1, i, i, 7, KeptReply.of(new byte[i]), 0);
+            good.add(BatchFormat.withOutcome(format.encode(records, true), outcome, true));
             records.add(new Added("n" + i, i, List.of("a", "b" + i)));
         }
-        DecoderFuzz.run("journal batches", good, format::decode, List.of(RondoException.class, WireException.class));
+        DecoderFuzz.run(
+                "journal batches",
+                good,
+                entry -> format.decode(entry, outcome -> {}),
+                List.of(RondoException.class, WireException.class));
     }
 }

@@ -51,6 +51,9 @@ public final class ClientProtocol {
     public static final RpcMethod<VisitorCall, VisitorReply> FOR_VISITOR =
             new RpcMethod<>("jobmaster/for-visitor", VisitorCall.class, VisitorReply.class, Set.of(PeerRole.WEB));
 
+    /** The methods that are called in a session, so that each call takes effect at most once. */
+    public static final List<RpcMethod<?, ?>> CHANGES = List.of(SUBMIT, KILL, DRAIN, REMOVE, QueueProtocol.CHANGE);
+
     /** The encoded request of a method, in the name of a person who has shown a certificate to the web server. */
     public record VisitorCall(String user, String method, byte[] request) {}
 

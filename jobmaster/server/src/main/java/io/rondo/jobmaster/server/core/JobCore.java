@@ -7,9 +7,12 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.leader.Core;
 import io.rondo.base.leader.Handlers;
+import io.rondo.base.leader.KeptReply;
 import io.rondo.base.leader.SnapshotPages;
+import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -33,6 +36,8 @@ import java.util.Optional;
  * is open, it can go from any of the first four to ABORTING, and then to FAILED or KILLED.
  */
 public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
+    private static final Wire<ReplyToChange> REPLY = Wire.of(ReplyToChange.class);
+
     private final long epoch;
     private final RetryPolicy retries;
     private final JobRetention retention;
@@ -53,6 +58,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final List<String> ended = new ArrayList<>();
 
     private final Map<JobState, Long> endedInTerm = new EnumMap<>(JobState.class);
+
+    /** As a session keeps it; both are null for {@link Acknowledged}. Components are appended, never reordered. */
+    record ReplyToChange(Submitted submitted, JobStatus killed) {}
 
     public JobCore(long epoch, int maxAttempts, long workerTimeoutMillis, int keepJobs) {
         this(
@@ -308,6 +316,22 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     /** For tests. Null if there is no such job. */
     Job job(String id) {
         return state.job(id);
+    }
+
+    @Override
+    public KeptReply keep(Object reply) {
+        return KeptReply.of(REPLY.encode(new ReplyToChange(
+                reply instanceof Submitted submitted ? submitted : null,
+                reply instanceof JobStatus status ? status.withoutStages() : null)));
+    }
+
+    @Override
+    public Object recall(byte[] reply) {
+        ReplyToChange kept = REPLY.decode(reply);
+        if (kept.submitted() != null) {
+            return kept.submitted();
+        }
+        return kept.killed() != null ? kept.killed() : new Acknowledged();
     }
 
     @Override

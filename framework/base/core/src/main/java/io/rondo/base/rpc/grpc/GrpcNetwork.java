@@ -20,6 +20,7 @@ import io.rondo.base.net.Tls;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.Principal;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcFailures;
 import io.rondo.base.rpc.RpcMethod;
@@ -125,14 +126,25 @@ public final class GrpcNetwork implements RpcNetwork {
         return new RpcClient() {
             @Override
             public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
-                return GrpcNetwork.this.call(peer, method, request, deadline, CallOptions.DEFAULT);
+                return call(method, request, deadline, null);
+            }
+
+            @Override
+            public <Q, A> CompletableFuture<A> call(
+                    RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
+                return GrpcNetwork.this.call(peer, method, request, deadline, stamp, CallOptions.DEFAULT);
             }
 
             @Override
             public <Q, A> A await(RpcMethod<Q, A> method, Q request, Duration deadline) {
+                return await(method, request, deadline, null);
+            }
+
+            @Override
+            public <Q, A> A await(RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
                 CallerThreadExecutor caller = new CallerThreadExecutor();
                 CompletableFuture<A> reply = GrpcNetwork.this.call(
-                        peer, method, request, deadline, CallOptions.DEFAULT.withExecutor(caller));
+                        peer, method, request, deadline, stamp, CallOptions.DEFAULT.withExecutor(caller));
                 caller.runUntil(reply);
                 return RpcClient.result(reply);
             }
@@ -140,7 +152,12 @@ public final class GrpcNetwork implements RpcNetwork {
     }
 
     private <Q, A> CompletableFuture<A> call(
-            Address peer, RpcMethod<Q, A> method, Q request, Duration deadline, CallOptions options) {
+            Address peer,
+            RpcMethod<Q, A> method,
+            Q request,
+            Duration deadline,
+            RequestStamp stamp,
+            CallOptions options) {
         CompletableFuture<A> reply = new CompletableFuture<>();
         try {
             Metadata headers = new Metadata();
@@ -149,6 +166,9 @@ public final class GrpcNetwork implements RpcNetwork {
             headers.put(
                     Marshalling.LEVELS,
                     Marshalling.levelsFor(supported, method.request(), request).announced());
+            if (stamp != null) {
+                headers.put(Marshalling.STAMP, Marshalling.encode(stamp));
+            }
             ManagedChannel shared = channel(peer);
             if (shared.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
                 // Reconnect at once: callers already pause between their retries.

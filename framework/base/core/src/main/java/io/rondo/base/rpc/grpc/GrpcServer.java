@@ -211,7 +211,7 @@ final class GrpcServer implements RpcServer {
                 }
                 return Contexts.interceptCall(
                         Context.current()
-                                .withValue(CALLER, caller)
+                                .withValue(CALLER, caller.stamped(Marshalling.stamp(headers)))
                                 .withValue(LEVELS, levels)
                                 .withValue(REMOTE, remote),
                         call,

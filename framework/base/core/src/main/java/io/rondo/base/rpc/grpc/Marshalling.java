@@ -8,6 +8,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.net.Tls;
+import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcFailures;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.text.Excerpt;
@@ -18,8 +19,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Translates methods, messages and errors for gRPC. */
@@ -30,6 +33,11 @@ final class Marshalling {
 
     /** Empty in a request, which so asks for the times of {@link ClockOffsets} in its reply. */
     static final Metadata.Key<String> TIMES = key("rondo-times");
+
+    /** Part of a request within a session: five int64, the first two for the session's id. */
+    static final Metadata.Key<byte[]> STAMP = Metadata.Key.of("rondo-stamp-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+    private static final int STAMP_BYTES = 5 * Long.BYTES;
 
     private static final Metadata.Key<String> KIND = key("rondo-kind");
     private static final Metadata.Key<String> CODE = key("rondo-code");
@@ -97,6 +105,29 @@ final class Marshalling {
         } catch (WireException e) {
             throw e.refusal();
         }
+    }
+
+    static byte[] encode(RequestStamp stamp) {
+        return ByteBuffer.allocate(STAMP_BYTES)
+                .putLong(stamp.session().getMostSignificantBits())
+                .putLong(stamp.session().getLeastSignificantBits())
+                .putLong(stamp.ticket())
+                .putLong(stamp.number())
+                .putLong(stamp.lowestAwaited())
+                .array();
+    }
+
+    /** Returns null for a request outside a session. Later versions may append to a stamp. */
+    static RequestStamp stamp(Metadata headers) {
+        byte[] bytes = headers.get(STAMP);
+        if (bytes == null) {
+            return null;
+        }
+        if (bytes.length < STAMP_BYTES) {
+            throw RondoException.user("bad-request", "The request's session or number is not valid.");
+        }
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        return new RequestStamp(new UUID(in.getLong(), in.getLong()), in.getLong(), in.getLong(), in.getLong());
     }
 
     static StatusRuntimeException toStatus(Throwable failure) {
