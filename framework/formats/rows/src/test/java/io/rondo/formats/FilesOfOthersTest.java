@@ -1,9 +1,11 @@
 package io.rondo.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -104,6 +106,16 @@ class FilesOfOthersTest {
         record Wrong(Address micros) {}
         assertEquals(List.of(new Unknown(null, List.of())), rows("arrow-odd-types.parquet", Unknown.class));
         file("arrow-odd-types.parquet").assertRefused(Parquet.rows("in", Wrong.class), "a single value cannot be read");
+    }
+
+    @Test
+    void aRowOfAvroMayBeNull() throws IOException {
+        assertEquals(
+                Arrays.asList(new Address(7), null, new Address(8)), rows("fastavro-null-rows.avro", Address.class));
+        MemoryFile file = file("fastavro-null-rows.avro");
+        try (var reader = Avro.rows("in", Address.class).format().open(file, file.slice(0, file.bytes.length))) {
+            assertNotEquals(Address.class, ((BatchReader) reader).rowClass(), "a batch has no null rows");
+        }
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -209,6 +210,19 @@ class SpellingsTest {
                 List.of(new Price(null)),
                 MemoryFile.of(Parquet.rows("out"), Stored.class, List.of(new Stored("1"), new Stored("NA")))
                         .rows(Parquet.rows("in", Price.class, Where.isNull("price"))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anEmptyOptionalIsNull(Format format) throws IOException {
+        record Maybe(Optional<Long> count, Optional<String> note) {}
+        record Plain(Long count, String note) {}
+        List<Maybe> rows =
+                List.of(new Maybe(Optional.of(1L), Optional.empty()), new Maybe(Optional.empty(), Optional.of("a")));
+        format.assertKeeps(Maybe.class, rows);
+        assertEquals(
+                List.of(new Plain(1L, null), new Plain(null, "a")),
+                MemoryFile.of(format.output(), Maybe.class, rows).rows(format.input(Plain.class)));
     }
 
     private static ScalarType type(String component) {

@@ -3,6 +3,7 @@ package io.rondo.formats.avro;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -25,7 +26,7 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     /** A batch ends when its rows take so many bytes in their decompressed blocks. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    /** Decodes a value of the file's schema into a row of the columns. */
+    /** Decodes a value of the file's schema into a row of the columns. It passes a bad row whole before it throws. */
     private interface RowReader {
         void read(Decoder in, int row) throws IOException;
     }
@@ -34,7 +35,14 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     private final Column[] columns;
     private final long[] blocks = new long[Column.BATCH_ROWS];
     private final long[] rowsInBlock = new long[Column.BATCH_ROWS];
+    private final BitSet nullRows = new BitSet();
+    private BadRows badRows;
     private RowReader reader;
+
+    /** That of the row which has just been decoded, or null. */
+    private BadValue problem;
+
+    private long rowsBeforeBatch;
     private int filled;
     private long batchBytes;
 
@@ -43,6 +51,21 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
         this.type = type;
         columns = new Column[type.fields().size()];
         ValueReaders.of(schema(), type); // the shapes must fit, also those of fields that are not selected
+    }
+
+    @Override
+    public void reportTo(BadRows taker) {
+        badRows = taker;
+    }
+
+    @Override
+    public boolean hasNullRows() {
+        return schema().isNullable();
+    }
+
+    @Override
+    public boolean isNull(int row) {
+        return nullRows.get(row);
     }
 
     @Override
@@ -60,14 +83,15 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
 
     /** A branch of a union need not fit as long as no row takes it. */
     private RowReader branch(Schema schema, BitSet fields) {
+        if (schema.getType() == Schema.Type.NULL) {
+            return (in, row) -> nullRows.set(row);
+        }
         try {
             ValueReaders.of(schema, type);
-            if (schema.getType() != Schema.Type.RECORD) {
-                throw BadValue.mismatch(schema.getType().getName(), type);
-            }
             return record(schema.getFields(), fields);
         } catch (BadValue e) {
             return (in, row) -> {
+                GenericDatumReader.skip(schema, in);
                 throw e;
             };
         }
@@ -86,6 +110,7 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
                     schemas[position], type.fields().get(field).type(), columns[field], fields.cardinality());
         });
         return (in, row) -> {
+            BadValue first = null;
             for (int i = 0; i < readers.length; i++) {
                 try {
                     if (readers[i] == null) {
@@ -94,9 +119,10 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
                         readers[i].read(in, row);
                     }
                 } catch (BadValue e) {
-                    throw e.in(stored.get(i).name());
+                    first = first != null ? first : e.in(stored.get(i).name());
                 }
             }
+            ValueReaders.throwIfAny(first);
             for (int i = 0; i < absent.length; i++) {
                 columns[absent[i]].set(row, defaults[i]);
             }
@@ -111,10 +137,17 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
             }
         }
         batchBytes = 0;
+        rowsBeforeBatch += filled;
+        nullRows.clear();
+        int count = 0;
         for (filled = 0; filled < Column.BATCH_ROWS && batchBytes < BATCH_BYTES && readRow(); filled++) {
-            rows[filled] = filled;
+            if (problem == null) {
+                rows[count++] = filled;
+            } else {
+                badRows.add(filled, problem);
+            }
         }
-        return filled == 0 ? -1 : filled;
+        return filled == 0 ? -1 : count;
     }
 
     private boolean readRow() {
@@ -132,7 +165,12 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     void decode(Decoder in) throws IOException {
         InputStream block = ((BinaryDecoder) in).inputStream();
         int before = block.available();
-        reader.read(in, filled);
+        problem = null;
+        try {
+            reader.read(in, filled);
+        } catch (BadValue e) {
+            problem = e;
+        }
         batchBytes += before - block.available();
     }
 
@@ -152,6 +190,16 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     @Override
     public long offset(int row) {
         return blocks[row];
+    }
+
+    @Override
+    public long line(int row) {
+        return rowsBeforeBatch + row + 1;
+    }
+
+    @Override
+    public long lines() {
+        return rowsBeforeBatch + filled;
     }
 
     @Override

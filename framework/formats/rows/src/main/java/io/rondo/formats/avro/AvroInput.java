@@ -17,4 +17,9 @@ public final class AvroInput<R> extends RowInput<R> {
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return new AvroBatches(file, slice, columns);
     }
+
+    @Override
+    protected boolean allowsNullRows() {
+        return true;
+    }
 }

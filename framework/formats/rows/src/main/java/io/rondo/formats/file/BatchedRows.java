@@ -31,6 +31,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private final RowProblems problems = new RowProblems();
     private BitSet selected = new BitSet();
     private SliceBatches batches;
+    private boolean begun;
 
     /** The failure in the row after the batch, which is thrown when the rows before it have been read. */
     private BadRow pending;
@@ -70,9 +71,18 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         selected.set(0, primitive.length);
     }
 
+    /** A column holds no Optional, and a batch no null row. With another class, the engine asks for records. */
     @Override
     public Class<?> rowClass() {
-        return type.javaClass();
+        return type.hasOptionals() || hasNullRows() ? Object.class : type.javaClass();
+    }
+
+    private boolean hasNullRows() {
+        try {
+            return input.allowsNullRows() && slice.fileLength() > 0 && opened().hasNullRows();
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            return false; // the first batch meets the failure again, and reports it
+        }
     }
 
     @Override
@@ -101,8 +111,8 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         current = -1;
         int count;
         try {
-            if (batches == null) {
-                open();
+            if (!begun) {
+                begin();
             }
             count = batches.nextBatch(rows);
         } catch (BadRow e) {
@@ -124,12 +134,19 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         return count;
     }
 
-    private void open() throws IOException {
+    private SliceBatches opened() throws IOException {
+        if (batches == null) {
+            batches = input.batches(watched, slice, type.withDefaults(DirectoryColumns.of(slice.uri())));
+        }
+        return batches;
+    }
+
+    private void begin() throws IOException {
         if (rejects != null) {
             selected.set(0, primitive.length);
         }
-        batches = input.batches(watched, slice, type.withDefaults(DirectoryColumns.of(slice.uri())));
-        batches.reportTo(problems);
+        opened().reportTo(problems);
+        begun = true;
         batches.select(selected);
     }
 
@@ -170,6 +187,9 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private void construct(int[] rows, int count) {
         Object[] values = new Object[primitive.length];
         for (int i = 0; i < count; i++) {
+            if (batches.isNull(rows[i])) {
+                continue;
+            }
             for (int field = 0; field < values.length; field++) {
                 values[field] = batches.column(field).get(rows[i], type.classOf(field));
             }
@@ -369,6 +389,10 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
             }
             int row = rows[done++];
             current = row;
+            if (batches.isNull(row)) {
+                record = null;
+                return true;
+            }
             for (int field = 0; field < values.length; field++) {
                 values[field] = columns[field].get(row, classes[field]);
             }

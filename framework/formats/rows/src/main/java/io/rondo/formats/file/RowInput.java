@@ -26,6 +26,11 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */
     protected abstract SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException;
 
+    /** Whether {@link SliceBatches#hasNullRows} may be true. */
+    protected boolean allowsNullRows() {
+        return false;
+    }
+
     /** The files of a path in this format. */
     public final Input<Long, R> at(String path) {
         return new Input<>(List.of(path), this, Long.class, type.javaClass());

@@ -54,7 +54,7 @@ public final class RowOutput implements OutputFormat<Object, Record> {
 
     @Override
     public RecordWriter<Object, Record> open(OutputFile file) {
-        return declared == null ? new PartWriter(file) : new BatchPartWriter(file);
+        return declared == null || declared.hasOptionals() ? new PartWriter(file) : new BatchPartWriter(file);
     }
 
     @Override

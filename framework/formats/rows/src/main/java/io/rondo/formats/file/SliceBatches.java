@@ -45,6 +45,16 @@ public interface SliceBatches extends Closeable {
     /** The column that {@link #decode} has filled. */
     Column column(int field);
 
+    /** Whether a row itself may be null, as in Avro. Such a file is read record by record. */
+    default boolean hasNullRows() {
+        return false;
+    }
+
+    /** Whether a listed row is null. Its columns then hold anything. */
+    default boolean isNull(int row) {
+        return false;
+    }
+
     long key(int row);
 
     long offset(int row);

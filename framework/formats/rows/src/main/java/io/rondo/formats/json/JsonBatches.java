@@ -3,7 +3,6 @@ package io.rondo.formats.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
@@ -26,9 +25,7 @@ final class JsonBatches implements SliceBatches {
 
     private JsonObjects objects;
     private JsonRows.ObjectReader reader;
-    private BadRows badRows = (row, problem) -> {
-        throw new BadRow(row, problem);
-    };
+    private BadRows badRows;
 
     /** @param members the path to the rows; empty if they are at the top */
     JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members) throws IOException {

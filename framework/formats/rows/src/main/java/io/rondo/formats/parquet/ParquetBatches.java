@@ -52,9 +52,7 @@ final class ParquetBatches implements SliceBatches {
     /** The rows of the batch that have been reported. */
     private final BitSet bad = new BitSet();
 
-    private BadRows badRows = (row, problem) -> {
-        throw new BadRow(row, problem);
-    };
+    private BadRows badRows;
     private int nextGroup;
     private RowGroup group;
     private int batchRows;

@@ -10,11 +10,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -48,6 +50,9 @@ public final class RowType<R> implements ColumnType {
     private final Map<String, Integer> byLooseName = new HashMap<>();
     private final Constructor<R> canonical;
     private final Method[] accessorMethods;
+
+    /** The fields whose component is an Optional of their type. */
+    private final BitSet wrapped = new BitSet();
 
     /** Made when first used, which batches never do. Threads may race for them, since a handle is immutable. */
     private MethodHandle constructor;
@@ -83,6 +88,7 @@ public final class RowType<R> implements ColumnType {
         Class<?>[] parameters = new Class<?>[components.length];
         for (int i = 0; i < components.length; i++) {
             parameters[i] = components[i].getType();
+            wrapped.set(i, parameters[i] == Optional.class);
             accessorMethods[i] = components[i].getAccessor();
             accessorMethods[i].setAccessible(true);
         }
@@ -134,6 +140,11 @@ public final class RowType<R> implements ColumnType {
 
     public Class<R> javaClass() {
         return javaClass;
+    }
+
+    /** Whether a component is an Optional. Its field has the type within, and null stands for an empty one. */
+    public boolean hasOptionals() {
+        return !wrapped.isEmpty();
     }
 
     /** The components, in the order of their declaration. */
@@ -215,18 +226,27 @@ public final class RowType<R> implements ColumnType {
     }
 
     /**
-     * Makes a record of one value for each field. The array may be used again.
+     * Makes a record of one value for each field; null is an empty Optional. The array may be used again.
      *
      * @throws BadValue if a primitive's value is null, or if the constructor refuses the values
      */
     public R create(Object[] values) {
         try {
-            return javaClass.cast((Object) constructor().invokeExact(values));
+            Object[] arguments = wrapped.isEmpty() ? values : wrap(values);
+            return javaClass.cast((Object) constructor().invokeExact(arguments));
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {
             throw refusal(values, e);
         }
+    }
+
+    private Object[] wrap(Object[] values) {
+        Object[] arguments = values.clone();
+        for (int field = wrapped.nextSetBit(0); field >= 0; field = wrapped.nextSetBit(field + 1)) {
+            arguments[field] = Optional.ofNullable(values[field]);
+        }
+        return arguments;
     }
 
     private MethodHandle constructor() throws IllegalAccessException {
@@ -277,10 +297,11 @@ public final class RowType<R> implements ColumnType {
         return fields.get(field).type() instanceof ScalarType scalar ? scalar.javaClass() : Object.class;
     }
 
-    /** The value of a record's field. */
+    /** The value of a record's field; that within an Optional, or null. */
     public Object get(Object record, int field) {
         try {
-            return (Object) accessor(field).invokeExact(record);
+            Object value = (Object) accessor(field).invokeExact(record);
+            return value instanceof Optional<?> optional ? optional.orElse(null) : value;
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
