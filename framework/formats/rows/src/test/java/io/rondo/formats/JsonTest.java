@@ -13,6 +13,7 @@ import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class JsonTest {
         String text = "{\"kind\":\"" + kind + "\"}\r\n";
         for (byte[] bytes : List.of(text.getBytes(UTF_16), text.getBytes(UTF_16LE))) {
             assertEquals(List.of(new Tree(null, kind)), new MemoryFile("wide", bytes).rows(TREES.format(), 9000));
+            new MemoryFile("cut", Arrays.copyOf(bytes, bytes.length - 1)).assertRefused(TREES, "begins as UTF-16 does");
         }
     }
 

@@ -40,7 +40,8 @@ class RandomJsonTest {
     private record Outcome(boolean failed, List<Row> rows, List<String> rejects) {}
 
     private static final int FILES = Integer.getInteger("rondo.files", 60);
-    private static final List<String> PIECES = List.of("a", " ", "{", "}", "[", "]", ",", ":", "\"", "\\", "\n", "ë", "😀");
+    private static final List<String> PIECES =
+            List.of("a", " ", "{", "}", "[", "]", ",", ":", "\"", "\\", "\n", "ë", "😀");
     private static final List<DateTimeFormatter> DAYS = Stream.of("uuuu-MM-dd", "uuuu/M/d", "dd.MM.uuuu", "d MMM uuuu")
             .map(pattern -> DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH))
             .toList();
@@ -66,9 +67,8 @@ class RandomJsonTest {
             }
             String text = text(objects, shape);
             List<String> rejects = bad.stream()
-                    .map(object -> text.substring(0, text.indexOf(object) + 1)
-                                    .lines()
-                                    .count() + " " + object + " id")
+                    .map(object ->
+                            text.substring(0, text.indexOf(object) + 1).lines().count() + " " + object + " id")
                     .toList();
             Outcome outcome = read(saved(text), shape, 1 + random.nextInt(6));
             assertEquals(new Outcome(false, good, sorted(rejects)), outcome, shape + ", seed " + seed);
@@ -176,8 +176,10 @@ class RandomJsonTest {
     }
 
     private Outcome read(MemoryFile file, Shape shape, int slices) throws Exception {
-        InputFormat<Long, Row> format =
-                (shape == Shape.BELOW_MEMBER ? Json.rows("in", Row.class, "rows") : Json.rows("in", Row.class)).format();
+        InputFormat<Long, Row> format = (shape == Shape.BELOW_MEMBER
+                        ? Json.rows("in", Row.class, "rows")
+                        : Json.rows("in", Row.class))
+                .format();
         int length = file.bytes.length;
         int cuts = file.name.endsWith(".gz") ? 0 : slices - 1;
         List<Row> rows = new ArrayList<>();

@@ -11,12 +11,14 @@ import io.rondo.formats.file.FileStreams;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
+import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -118,11 +120,16 @@ final class JsonText implements Closeable {
 
     private boolean convertMore() throws IOException {
         char[] chars = new char[CONVERTED_CHARS + 1];
-        int count = wide.read(chars, 0, CONVERTED_CHARS);
-        if (count < 0) {
-            return false;
-        } else if (Character.isHighSurrogate(chars[count - 1])) {
-            chars[count++] = (char) wide.read();
+        int count;
+        try {
+            count = wide.read(chars, 0, CONVERTED_CHARS);
+            if (count < 0) {
+                return false;
+            } else if (Character.isHighSurrogate(chars[count - 1])) {
+                chars[count++] = (char) wide.read();
+            }
+        } catch (CharacterCodingException e) {
+            throw new UnreadableInput("it begins as UTF-16 does, but is damaged or in another character set");
         }
         in = new ByteArrayInputStream(new String(chars, 0, count).getBytes(StandardCharsets.UTF_8));
         return true;
