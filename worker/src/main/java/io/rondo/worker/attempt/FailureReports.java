@@ -7,6 +7,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.engine.planner.MissingClass;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.reject.TooManyRejects;
 import java.io.IOException;
@@ -58,6 +59,10 @@ final class FailureReports {
             message = failed.isRefusal()
                     ? failed.getMessage()
                     : failed.connector() + ": " + withAdvice(failed.getCause());
+        } else if (RecordLimit.hasRefused(cause)) {
+            kind = ErrorKind.USER;
+            code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();
+            message = cause.getMessage();
         } else if (cause instanceof RondoException known && (!users || TooManyRejects.is(known))) {
             kind = known.kind();
             code = known.code();

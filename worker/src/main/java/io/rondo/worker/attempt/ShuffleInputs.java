@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 
 /** Gets what an attempt needs of earlier stages: partitions, tables and choices. For one thread. */
 final class ShuffleInputs implements AutoCloseable {
@@ -84,18 +85,28 @@ final class ShuffleInputs implements AutoCloseable {
         return groups;
     }
 
-    /** Loads all partitions of a shuffle. */
-    BroadcastTable table(Shuffle shuffle) throws Exception {
-        BroadcastTable.Builder table = new BroadcastTable.Builder();
-        readAll(shuffle, (key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
+    /** Loads all partitions of a shuffle. Throws {@link BroadcastTable.TooLarge} as soon as they are known not to fit. */
+    BroadcastTable table(Shuffle shuffle, long maxBytes) throws Exception {
+        BroadcastTable.Builder table = new BroadcastTable.Builder(maxBytes);
+        readAll(
+                shuffle,
+                table::requireRoom,
+                (key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
         return table.build();
     }
 
     /** Reads all partitions of a shuffle. Each key begins at index 0 of its array. */
     void readAll(Shuffle shuffle, BatchHost.Visitor visitor) throws Exception {
+        readAll(shuffle, bytes -> {}, visitor);
+    }
+
+    /** @param coming is told the bytes of segments before they are read */
+    private void readAll(Shuffle shuffle, LongConsumer coming, BatchHost.Visitor visitor) throws Exception {
         for (Stage sender : graph.senders(shuffle)) {
             for (int partition = 0; partition < shuffle.partitions(); partition++) {
-                for (SegmentSource source : fetch(sender, shuffle, partition, more -> reportFetched(fetched))) {
+                List<SegmentSource> sources = fetch(sender, shuffle, partition, more -> reportFetched(fetched));
+                coming.accept(sources.stream().mapToLong(SegmentSource::length).sum());
+                for (SegmentSource source : sources) {
                     read(source, visitor);
                 }
             }

@@ -5,6 +5,7 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.resources.AttemptTimer.Work;
 import io.rondo.engine.resources.DataSettings;
+import io.rondo.engine.resources.RecordLimits;
 import io.rondo.engine.resources.WorkerMemory;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.sort.MapOutputFile;
@@ -15,6 +16,7 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.operator.BatchHost;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
@@ -79,7 +81,9 @@ final class TaskAttempt implements TaskHost {
     }
 
     Report run() throws Exception {
-        try (memory;
+        RecordLimit.Use limit = RecordLimits.use(code.submission().settings());
+        try (limit;
+                memory;
                 shuffles;
                 outputs) {
             try {
@@ -293,8 +297,18 @@ final class TaskAttempt implements TaskHost {
 
     @Override
     public BroadcastTable table(Shuffle shuffle) throws Exception {
-        return code.tables()
-                .get(shuffle.id(), BroadcastTable.class, () -> shuffles.table(shuffle), attempt::checkCancelled);
+        return code.tables().get(shuffle.id(), BroadcastTable.class, () -> load(shuffle), attempt::checkCancelled);
+    }
+
+    private BroadcastTable load(Shuffle shuffle) throws Exception {
+        if (!graph.lookups().containsValue(shuffle)) {
+            return shuffles.table(shuffle, Long.MAX_VALUE); // the side of a join is within the broadcast limit
+        }
+        try {
+            return shuffles.table(shuffle, LookupLimit.bytes());
+        } catch (BroadcastTable.TooLarge | OutOfMemoryError e) {
+            throw LookupLimit.refusal(graph, shuffle, code.submission(), services.memoryAdvice());
+        }
     }
 
     @Override

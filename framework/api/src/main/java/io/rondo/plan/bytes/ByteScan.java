@@ -67,6 +67,38 @@ public final class ByteScan {
         return found == 0 ? -1 : at + (Long.numberOfTrailingZeros(found) >>> 3);
     }
 
+    /**
+     * The first position of an LF or a CR, or -1, at the cost of a search for one character. An exclusive or with 15
+     * turns the bytes 10 to 15 into those below 6, which Mycroft's test finds as it finds zeros. Tabs are not among them,
+     * and the four others are rare.
+     */
+    public static int indexOfLineEnd(byte[] bytes, int from, int to) {
+        int at = from;
+        while (to - at >= Long.BYTES) {
+            long word = word(bytes, at) ^ 15 * LOW_BITS;
+            long found = word - 6 * LOW_BITS & ~word & HIGH_BITS;
+            if (found == 0) {
+                at += Long.BYTES;
+            } else {
+                at += Long.numberOfTrailingZeros(found) >>> 3;
+                if (isLineEnd(bytes[at])) {
+                    return at;
+                }
+                at++;
+            }
+        }
+        for (; at < to; at++) { // once for a buffer, and not for each line
+            if (isLineEnd(bytes[at])) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean isLineEnd(byte character) {
+        return character == '\n' || character == '\r';
+    }
+
     /** The lowest bit of the result is in the word's first byte that is 0 (Mycroft's test). */
     private static long zeroBytes(long word) {
         return word - LOW_BITS & ~word & HIGH_BITS;

@@ -8,13 +8,13 @@ import java.io.IOException;
 /**
  * Reads the lines of a slice many at a time, for formats that find the line ends themselves. A value is a view of one
  * or more whole lines with their line ends, which only the file's last line may lack. Its key is the position of its
- * first byte.
+ * first byte. A CR alone ends no line.
  */
 public final class LineRuns extends LineReader<Long, ByteView> {
     private final ByteView view = new ByteView();
 
     public LineRuns(InputFile file, FileSlice slice) throws IOException {
-        super(file, slice);
+        super(file, slice, LineEnds.WITH_LF);
     }
 
     @Override

@@ -13,15 +13,21 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Finds the lines of a slice. A line ends with LF, CR LF or the end of the file, and belongs to the slice in which it
- * starts. So a slice that starts within a line begins with the next one, and reads beyond its end to complete its last
- * line. A CR without LF is data.
+ * Finds the lines of a slice. A line belongs to the slice in which it starts. So a slice that starts within a line
+ * begins with the next one, and reads beyond its end to complete its last line. A line above the {@link RecordLimit} is
+ * refused.
  */
 final class LineScanner {
 
     private static final int BUFFER = 1 << 20;
 
+    /** The bytes of a CR LF, or of a CR and what shows that it is alone. */
+    private static final int MAX_LINE_END = 2;
+
     private final InputFile file;
+    private final FileSlice slice;
+    private final boolean endsAtCr;
+    private final RecordLimit limit = RecordLimit.current();
     /** The file if it is compressed, since it finds the end of the slice only while reading; otherwise null. */
     private final DecompressedSlice compressed;
 
@@ -42,25 +48,28 @@ final class LineScanner {
     /** The length of the line's first field; negative if not computed yet. */
     private int firstField;
 
-    LineScanner(InputFile file, FileSlice slice) throws IOException {
-        this(file, slice, (int) Math.min(BUFFER, slice.length() + 4096));
+    LineScanner(InputFile file, FileSlice slice, LineEnds ends) throws IOException {
+        this(file, slice, ends, (int) Math.min(BUFFER, slice.length() + 4096));
     }
 
-    LineScanner(DecompressedSlice compressed) throws IOException {
-        this(compressed, compressed, compressed.firstLine(), Long.MAX_VALUE, BUFFER);
+    LineScanner(DecompressedSlice compressed, FileSlice slice, LineEnds ends) throws IOException {
+        this(compressed, compressed, slice, ends, BUFFER);
     }
 
     /** @param bufferBytes the initial size of the buffer, which grows for longer lines */
-    LineScanner(InputFile file, FileSlice slice, int bufferBytes) throws IOException {
-        this(file, null, slice.start(), slice.start() + slice.length(), bufferBytes);
+    LineScanner(InputFile file, FileSlice slice, LineEnds ends, int bufferBytes) throws IOException {
+        this(file, null, slice, ends, bufferBytes);
     }
 
-    private LineScanner(InputFile file, DecompressedSlice compressed, long start, long end, int bufferBytes)
+    private LineScanner(InputFile file, DecompressedSlice compressed, FileSlice slice, LineEnds ends, int bufferBytes)
             throws IOException {
+        long start = compressed == null ? slice.start() : compressed.firstLine();
         this.file = file;
         this.compressed = compressed;
-        this.sliceEnd = end;
-        this.buffer = new byte[bufferBytes];
+        this.slice = slice;
+        this.endsAtCr = ends == LineEnds.ANY;
+        this.sliceEnd = compressed == null ? start + slice.length() : Long.MAX_VALUE;
+        this.buffer = new byte[Math.min(bufferBytes, limit.bytes() + MAX_LINE_END)];
         this.bufferAt = Math.max(0, start - 1);
         if (start > 0) {
             skipStartedLine();
@@ -68,22 +77,34 @@ final class LineScanner {
     }
 
     /**
-     * Skips the rest of a line that started before the slice; only an LF if the slice starts with a line. The line is
-     * not kept, since it may be larger than the memory, and bytes after the slice are not read.
+     * Skips the rest of a line that started before the slice; only its end if the slice starts with a line. The line
+     * is not kept, since it may be larger than the memory, and bytes after the slice are not read.
      */
     private void skipStartedLine() throws IOException {
         while (bufferAt + next < sliceEnd) {
-            int feed = ByteScan.indexOf('\n', buffer, next, filled);
-            if (feed >= 0) {
-                next = feed + 1;
+            int end = findEnd(next);
+            if (end >= 0) {
+                next = end + 1;
+                if (buffer[end] == '\r' && (next < filled || readInstead()) && buffer[next] == '\n') {
+                    next++;
+                }
                 return;
-            }
-            bufferAt += filled;
-            filled = 0;
-            if (!read((int) Math.min(buffer.length, Math.max(1, sliceEnd - bufferAt)))) {
+            } else if (!readInstead()) {
                 return;
             }
         }
+    }
+
+    /** Replaces the buffered bytes by the next ones of the slice. Returns false at the end of the file. */
+    private boolean readInstead() throws IOException {
+        bufferAt += filled;
+        filled = 0;
+        next = 0;
+        return read((int) Math.min(buffer.length, Math.max(1, sliceEnd - bufferAt)));
+    }
+
+    private int findEnd(int from) {
+        return endsAtCr ? ByteScan.indexOfLineEnd(buffer, from, filled) : ByteScan.indexOf('\n', buffer, from, filled);
     }
 
     /** Finds the compression of a file by its first bytes, before the first line is read. */
@@ -101,26 +122,34 @@ final class LineScanner {
         firstField = -1;
         int from = next;
         while (true) {
-            int feed = ByteScan.indexOf('\n', buffer, from, filled);
-            if (feed >= 0) {
-                next = feed + 1;
-                lineEnd = feed > lineStart && buffer[feed - 1] == '\r' ? feed - 1 : feed;
-                skipByteOrderMark();
+            int end = findEnd(from);
+            if (end >= 0 && buffer[end] == '\n') {
+                endLine(end > lineStart && buffer[end - 1] == '\r' ? end - 1 : end, end + 1);
                 return true;
-            }
-            from = filled;
-            if (atEnd) {
-                next = filled;
-                lineEnd = filled;
-                skipByteOrderMark();
+            } else if (end >= 0 && (end + 1 < filled || atEnd)) {
+                endLine(end, end + 1 < filled && buffer[end + 1] == '\n' ? end + 2 : end + 1);
+                return true;
+            } else if (atEnd) {
+                endLine(filled, filled);
                 return filled > lineStart;
             }
+            from = end < 0 ? filled : end; // an LF may follow a CR that ends the buffer
             from -= fill();
         }
     }
 
+    private void endLine(int end, int nextStart) throws IOException {
+        if (end - lineStart > limit.bytes()) {
+            throw refusal(limit.exceededBy(place()));
+        }
+        lineEnd = end;
+        next = nextStart;
+        skipByteOrderMark();
+    }
+
     /**
      * Passes over the lines after the current one, as far as they start in the slice and are whole in the buffer.
+     * Only for {@link LineEnds#WITH_LF}.
      *
      * @return the position in {@link #bytes} after the last line and its line end
      */
@@ -166,13 +195,36 @@ final class LineScanner {
             lineStart = 0;
         }
         if (filled == buffer.length) {
-            if (buffer.length >= Integer.MAX_VALUE - 16) {
-                throw new IOException("a line of more than 2 GiB begins at byte " + bufferAt);
-            }
-            buffer = Arrays.copyOf(buffer, (int) Math.min(Integer.MAX_VALUE - 16L, 2L * buffer.length));
+            grow();
         }
         read(buffer.length - filled);
         return moved;
+    }
+
+    private void grow() throws UnreadableInput {
+        int largest = limit.bytes() + MAX_LINE_END;
+        if (buffer.length == largest) {
+            throw refusal(limit.exceededBy(place()));
+        }
+        try {
+            buffer = Arrays.copyOf(buffer, 2L * buffer.length < limit.bytes() ? 2 * buffer.length : largest);
+        } catch (OutOfMemoryError e) { // the setting is too high for the heap, or other tasks have long lines too
+            throw refusal(place() + " is longer than " + (buffer.length >> 20)
+                    + " MiB, and the heap has no room for more of it");
+        }
+    }
+
+    private String place() {
+        if (compressed == null) {
+            return "the line at byte " + offset();
+        }
+        return slice.start() == 0
+                ? "the line at byte " + offset() + " of the decompressed text"
+                : "a line near byte " + compressed.compressedPosition();
+    }
+
+    private UnreadableInput refusal(String problem) {
+        return new UnreadableInput("The file " + slice.uri() + " cannot be read: " + problem + ".");
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.rondo.plan.format;
 
+import io.rondo.plan.compress.UnreadableInput;
+
 /**
  * The size of the largest line, row or value of an input that a reader holds in memory. A format is opened with nothing
  * but a file, and often by another format, so the thread that reads carries its job's limit.
@@ -9,6 +11,7 @@ public record RecordLimit(int bytes) {
     public static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
     private static final int MIB = 1 << 20;
+    private static final String NAMED = ", the limit of rondo.max-record-size. ";
     private static final ThreadLocal<RecordLimit> OF_THREAD = new ThreadLocal<>();
 
     /** Ends the use of a limit. */
@@ -50,7 +53,13 @@ public record RecordLimit(int bytes) {
      * @param what such as "the row"
      */
     public String exceededBy(String what) {
-        return what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes")
-                + ", the limit of rondo.max-record-size. If it is meant to be that long, raise the setting and the heap";
+        return what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes") + NAMED
+                + "If it is meant to be that long, raise the setting and the heap";
+    }
+
+    /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, but keep its words. */
+    public static boolean hasRefused(Throwable failure) {
+        return failure instanceof UnreadableInput
+                && String.valueOf(failure.getMessage()).contains(NAMED);
     }
 }

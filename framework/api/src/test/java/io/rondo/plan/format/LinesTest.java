@@ -59,18 +59,9 @@ class LinesTest {
         }
     }
 
-    /** A simple implementation: LF or CR LF ends a line, a single CR does not. */
+    /** Java's lines end as Hadoop's do: at LF, CR LF or a CR alone. */
     private static List<String> expected(String text) {
-        List<String> lines = new ArrayList<>();
-        int from = 0;
-        for (int feed = text.indexOf('\n'); feed >= 0; feed = text.indexOf('\n', from)) {
-            lines.add(text.substring(from, feed > from && text.charAt(feed - 1) == '\r' ? feed - 1 : feed));
-            from = feed + 1;
-        }
-        if (from < text.length()) {
-            lines.add(text.substring(from));
-        }
-        return lines;
+        return text.lines().toList();
     }
 
     private static List<String> read(byte[] file, int start, int length) throws Exception {

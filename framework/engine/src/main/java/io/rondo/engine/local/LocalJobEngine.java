@@ -7,8 +7,10 @@ import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.resources.RecordLimits;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.Plans;
+import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.spi.LocalEngine;
 import io.rondo.plan.storage.Storage;
 import java.net.URL;
@@ -36,7 +38,10 @@ public final class LocalJobEngine implements LocalEngine {
                     Settings.of(Map.of()),
                     job.overwrite());
             JobPlanner planner = new JobPlanner(this::storage, new PathResolution(true), job.checksOutputs());
-            return new LocalRun(job, planner.plan(request, output -> {}), this::storage).run();
+            RecordLimit.Use limit = RecordLimits.use(request.settings());
+            try (limit) {
+                return new LocalRun(job, planner.plan(request, output -> {}), this::storage).run();
+            }
         }
     }
 

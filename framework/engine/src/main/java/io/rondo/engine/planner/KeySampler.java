@@ -2,9 +2,11 @@ package io.rondo.engine.planner;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.resources.RecordLimits;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
@@ -120,7 +122,9 @@ final class KeySampler {
     }
 
     private void read(SplitReader reader, int most, Pipeline pipeline) throws Exception {
-        try (reader) {
+        RecordLimit.Use limit = RecordLimits.use(context.settings());
+        try (limit;
+                reader) {
             for (int left = most; left > 0 && reader.next(); left--) {
                 context.setPosition(reader.input(), reader.offset());
                 pipeline.accept(reader.key(), reader.value());

@@ -34,12 +34,27 @@ public final class BroadcastTable {
     private static final int MAX_PAGES = 1 << Integer.SIZE - PAGE_BITS;
     private static final int MAX_HEADER = 14;
 
+    /** All addresses together reach this many bytes of keys and values. */
+    public static final long MAX_BYTES = 1L << Integer.SIZE;
+
+    /** While a table is built, a record has at least this many bytes outside the pages: in the list and the slots. */
+    private static final long INDEX_BYTES = 18;
+
     /** So many slots are prefetched together when the table is built. */
     private static final int BATCH = 64;
 
     private final byte[][] pages;
     private final long[] slots;
     private byte[] repeatedKey;
+
+    /** The records need more memory than their table may have. */
+    public static final class TooLarge extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        private TooLarge(long maxBytes) {
+            super("A lookup has more than " + (maxBytes >> 20) + " MiB. Use a join in its place.");
+        }
+    }
 
     /** Collects the records of one table, so that its size is known before they are indexed. For one thread. */
     public static final class Builder {
@@ -50,6 +65,25 @@ public final class BroadcastTable {
         private int records;
         private int lastPage;
         private ByteOutput tail = new ByteOutput(0);
+
+        private final long maxBytes;
+        private long pageBytes;
+
+        public Builder() {
+            this(Long.MAX_VALUE);
+        }
+
+        /** @param maxBytes the memory above which {@link TooLarge} is thrown */
+        public Builder(long maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        /** Throws {@link TooLarge} if this many more bytes of records would not fit. */
+        public void requireRoom(long bytes) {
+            if (pageBytes + records * INDEX_BYTES + bytes > maxBytes) {
+                throw new TooLarge(maxBytes);
+            }
+        }
 
         /** Adds a copy of a record. Its key begins at index 0. */
         public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
@@ -67,9 +101,12 @@ public final class BroadcastTable {
         private int allocate(int bytes) {
             if (Math.min(tail.limit, PAGE) - tail.position < bytes) {
                 if (++lastPage == MAX_PAGES) {
-                    throw new IllegalStateException("A lookup has more than 4 GiB. Use a join in its place.");
+                    throw new TooLarge(MAX_BYTES);
                 }
-                tail = new ByteOutput(Math.max(PAGE, bytes));
+                int size = Math.max(PAGE, bytes);
+                requireRoom(size);
+                pageBytes += size;
+                tail = new ByteOutput(size);
                 pages[lastPage] = tail.bytes;
             }
             return lastPage << PAGE_BITS | tail.position;

@@ -58,7 +58,8 @@ class CompressedLinesTest {
     /** Random pieces: some are empty, have no line feed or only line feeds, so that lines span pieces. */
     private static byte[][] pieces(Random random) {
         byte[][] pieces = new byte[1 + random.nextInt(12)][];
-        String letters = List.of("a\n", "\n", "abcdefg", "abcdefghijklmno\n").get(random.nextInt(4));
+        String letters = List.of("a\n", "\n", "abcdefg", "abcdefghijklmno\n", "a\r", "a\r\n")
+                .get(random.nextInt(6));
         for (int i = 0; i < pieces.length; i++) {
             pieces[i] = new byte[random.nextInt(3) == 0 ? 0 : random.nextInt(120)];
             for (int at = 0; at < pieces[i].length; at++) {

@@ -112,6 +112,11 @@ public enum SettingKey {
             "64m",
             SettingRule.POSITIVE_SIZE,
             "Input of a map task; smaller blocks are combined up to this size, and larger ones are cut."),
+    MAX_RECORD_SIZE(
+            "rondo.max-record-size",
+            "0",
+            SettingRule.SIZE,
+            "The longest line, row or value of an input; 0 for a quarter to half of the task's heap."),
     BATCH_THRESHOLD(
             "rondo.batch-threshold",
             "2m",
@@ -200,7 +205,8 @@ public enum SettingKey {
             "rondo.history",
             "720h",
             SettingRule.DURATION,
-            "How long finished jobs are kept in the store for bin/jobs to show.");
+            "How long finished jobs are kept in the store for bin/jobs to show; if it is not set, an embedded engine"
+                    + " keeps the last 200.");
 
     private final String key;
     private final String defaultValue;

@@ -27,6 +27,7 @@ public final class Settings {
             SettingKey.BROADCAST_LIMIT,
             SettingKey.FOLD_BUFFER,
             SettingKey.MAX_REJECTS,
+            SettingKey.MAX_RECORD_SIZE,
             SettingKey.OUTPUT_COMPRESSION,
             SettingKey.QUEUE,
             SettingKey.REDUCERS,

@@ -47,6 +47,10 @@ public enum ErrorCode {
     TASK_TIMEOUT,
     /** A source or sink says that the job cannot run, so the task is not repeated. */
     CONNECTOR_REFUSED,
+    /** A line, row or value is above its limit, so the task is not repeated. */
+    INPUT_RECORD_TOO_LARGE,
+    /** A lookup does not fit in the heap, so the task is not repeated. */
+    LOOKUP_TOO_LARGE,
     UNREACHABLE,
     VIEW_UNREADABLE,
     WRONG_CLUSTER,

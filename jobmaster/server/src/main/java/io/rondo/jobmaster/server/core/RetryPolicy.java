@@ -20,6 +20,12 @@ record RetryPolicy(int maxAttempts) {
     /** Codes of failures that another task or a shutdown has caused. */
     private static final Set<String> UNCOUNTED_CODES = Set.of("task-process-lost", "cancelled");
 
+    /** Codes of failures that every attempt would meet. */
+    private static final Set<String> REFUSAL_CODES = Set.of(
+            ErrorCode.CONNECTOR_REFUSED.text(),
+            ErrorCode.INPUT_RECORD_TOO_LARGE.text(),
+            ErrorCode.LOOKUP_TOO_LARGE.text());
+
     enum Verdict {
         /** Retry, on another worker if there is one. */
         RETRY,
@@ -43,7 +49,7 @@ record RetryPolicy(int maxAttempts) {
         if (UNCOUNTED_CODES.contains(code)) {
             return Verdict.RETRY_UNCOUNTED;
         }
-        return ErrorCode.CONNECTOR_REFUSED.text().equals(code) || isPermanent(kind, failuresBefore, sameBefore)
+        return REFUSAL_CODES.contains(code) || isPermanent(kind, failuresBefore, sameBefore)
                 ? Verdict.FAIL_JOB
                 : Verdict.RETRY;
     }

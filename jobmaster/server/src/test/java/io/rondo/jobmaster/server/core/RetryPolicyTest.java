@@ -46,6 +46,8 @@ class RetryPolicyTest {
                         new Row(RETRYABLE, "task-timeout", 3, 3, FAIL_JOB),
                         new Row(RESOURCE, "out-of-memory", 0, 0, RETRY),
                         new Row(RESOURCE, "out-of-memory", 2, 2, RETRY),
+                        new Row(USER, "input-record-too-large", 0, 0, FAIL_JOB), // every attempt meets a limit
+                        new Row(RESOURCE, "lookup-too-large", 0, 0, FAIL_JOB),
                         new Row(RESOURCE, "disk-full", 3, 3, FAIL_JOB),
                         new Row(INTERNAL, "internal", 2, 2, RETRY),
                         new Row(INTERNAL, "internal", 3, 0, FAIL_JOB),

@@ -1,0 +1,39 @@
+package io.rondo.worker.attempt;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.plan.shuffle.BroadcastTable;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.stage.StageGraph;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The memory that a lookup may take, and the refusal of one that needs more. */
+final class LookupLimit {
+    private LookupLimit() {}
+
+    /** Three quarters of the heap. The rest is what the engine and a young generation need at least. */
+    static long bytes() {
+        return Runtime.getRuntime().maxMemory() / 4 * 3;
+    }
+
+    /** Names the lookup by the stages that make it, since a task's own plan has no source lines. */
+    static RondoException refusal(StageGraph graph, Shuffle lookup, JobSubmission job, String memoryAdvice) {
+        List<Integer> senders =
+                graph.senders(lookup).stream().map(new StageNumbers(graph)::of).toList();
+        String origin = job.stages().stream()
+                .filter(stage -> senders.contains(stage.number()))
+                .map(StageSpec::label)
+                .collect(Collectors.joining(" and "));
+        return new RondoException(
+                ErrorKind.RESOURCE,
+                ErrorCode.LOOKUP_TOO_LARGE.text(),
+                "The lookup from stage " + origin + " is too large: a task holds all of it in memory, and has at most "
+                        + (Math.min(bytes(), BroadcastTable.MAX_BYTES) >> 20)
+                        + " MiB for it. Use a join in its place, or " + memoryAdvice + ".");
+    }
+}
