@@ -135,6 +135,21 @@ final class GlobPattern {
         }
     }
 
+    /** The text with which every name begins that matches one name of a pattern. */
+    static String prefix(String pattern) {
+        int wildcard = wildcard(pattern);
+        return wildcard < 0 ? pattern : pattern.substring(0, wildcard);
+    }
+
+    /** A text that every such name contains: the longest between wildcards, before the first bracket or backslash. */
+    static String longestText(String pattern) {
+        String longest = "";
+        for (String text : pattern.split("[\\[\\\\]", 2)[0].split("[*?]", -1)) {
+            longest = text.length() > longest.length() ? text : longest;
+        }
+        return longest;
+    }
+
     /** The position of the bracket that closes a set. The first character of a set may be a bracket itself. */
     private static int endOfSet(String pattern, int begin) {
         for (int i = begin; i < pattern.length(); i++) {

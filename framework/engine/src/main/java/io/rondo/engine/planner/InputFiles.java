@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
  * Finds the files of an input path as Hadoop's {@code FileInputFormat} does. A path stands for a file, for all files
  * below a directory, or for several such paths with commas between them and with wildcards ({@link GlobPattern}). If a
  * file has exactly this name, the path stands for that file. Names that begin with a dot or an underscore are skipped
- * unless the path contains them.
+ * unless the path contains them. An instance lists each directory once, and so does not see later changes.
  */
 final class InputFiles {
     private final Function<String, Storage> storages;
     private final Function<String, String> resolve;
+    private final Listings listings = new Listings();
+    private final TableDirectories tables = new TableDirectories(listings);
 
     /**
      * @param storages finds the storage of a URI
@@ -42,7 +44,7 @@ final class InputFiles {
         Optional<Found> there = find(path);
         List<Found> files = new ArrayList<>();
         if (there.isPresent()) {
-            collect(there.get(), List.of(), files);
+            collect(there.get(), files);
             return files;
         }
         List<String> parts = GlobPattern.parts(path);
@@ -69,7 +71,7 @@ final class InputFiles {
                             : "The input " + path + " does not exist (looked for " + resolve.apply(path) + ").");
         }
         for (Found found : matching.values()) {
-            collect(found, List.of(), files);
+            collect(found, files);
         }
         return files;
     }
@@ -87,7 +89,14 @@ final class InputFiles {
     private Optional<Found> find(String path) throws IOException {
         String uri = resolve.apply(path);
         Storage storage = storages.apply(uri);
-        return storage.stat(uri).map(entry -> new Found(storage, entry));
+        return listings.stat(storage, uri).map(entry -> new Found(storage, entry));
+    }
+
+    private void collect(Found found, List<Found> files) throws IOException {
+        if (found.file().directory()) {
+            tables.requireNoPartition(found.storage(), found.file());
+        }
+        collect(found, List.of(), files);
     }
 
     /** @param above identities of the directories above, since a link may lead back to one of them */
@@ -99,9 +108,10 @@ final class InputFiles {
         if (above.contains(found.file().identity()) && !found.file().identity().isEmpty()) {
             return;
         }
+        tables.requireNoTable(found.storage(), found.file());
         List<String> way = new ArrayList<>(above);
         way.add(found.file().identity());
-        for (Entry child : found.storage().list(found.file().uri())) {
+        for (Entry child : listings.list(found.storage(), found.file())) {
             if (!hidden(found.storage().name(child))) {
                 collect(new Found(found.storage(), child), way, files);
             }
@@ -131,19 +141,21 @@ final class InputFiles {
         return matching;
     }
 
-    private static List<Found> children(List<Found> directories, String pattern, boolean withHidden)
-            throws IOException {
+    /** A regular expression is slow for thousands of alternatives, so it sees only names that have the pattern's text. */
+    private List<Found> children(List<Found> directories, String pattern, boolean withHidden) throws IOException {
         Pattern name = GlobPattern.name(pattern);
+        String prefix = GlobPattern.prefix(pattern);
+        String text = GlobPattern.longestText(pattern);
         boolean named = withHidden || GlobPattern.wildcard(pattern) < 0 || hidden(pattern);
         List<Found> children = new ArrayList<>();
         for (Found directory : directories) {
             if (directory.file().directory()) {
-                for (Entry child : directory.storage().list(directory.file().uri())) {
-                    String called = directory.storage().name(child);
-                    if (name.matcher(called).matches() && (named || !hidden(called))) {
-                        children.add(new Found(directory.storage(), child));
-                    }
-                }
+                listings.beginningWith(prefix, directory.storage(), directory.file())
+                        .forEach((called, child) -> {
+                            if (called.contains(text) && name.matcher(called).matches() && (named || !hidden(called))) {
+                                children.add(new Found(directory.storage(), child));
+                            }
+                        });
             }
         }
         return children;

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.storage.LocalStorage;
+import io.rondo.plan.storage.Storage;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -141,6 +145,62 @@ class InputFilesTest {
                         .sorted()
                         .toList(),
                 files(directory.toString()).stream().sorted().toList());
+    }
+
+    @Test
+    void eachDirectoryIsListedOnce() throws IOException {
+        List<String> listed = new ArrayList<>();
+        Storage noting = (Storage) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("list")) {
+                        listed.add((String) arguments[0]);
+                    }
+                    return method.invoke(local, arguments);
+                });
+
+        List<InputFiles.Found> found = new InputFiles(uri -> noting, new PathResolution(true)::uri)
+                .of(directory + "/{2024,2023,x,y}*{1,2,3}/{1,2,3,s}*," + directory + "/2024-01-02");
+
+        assertEquals(4, found.size());
+        assertEquals(5, listed.size(), listed::toString);
+        assertEquals(5, Set.copyOf(listed).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a Delta table, _delta_log/00000000000000000000.json, day=1/hour=2",
+        "a Hudi table, .hoodie/hoodie.properties, day=1",
+        "an Iceberg table, metadata/v1.metadata.json, data/day=1",
+        "an Iceberg table, metadata/00001-a.gz.metadata.json, data"
+    })
+    void aTableIsRefusedUnlessAPatternNamesItsFiles(String name, String log, String partition) throws IOException {
+        create("lake/t/" + log);
+        create("lake/t/" + partition + "/a.parquet");
+
+        for (String path : List.of("lake", "lake/t", "lake/t/", "lake/*", "lake/t/" + partition, "lake/t/d*")) {
+            RondoException refused = assertThrows(RondoException.class, () -> files(directory + "/" + path), path);
+            assertEquals("input-is-table", refused.code());
+            assertTrue(refused.getMessage().contains(name), refused::getMessage);
+        }
+        for (String file : List.of("*.parquet", "a.parquet")) {
+            assertEquals(
+                    List.of("lake/t/" + partition + "/a.parquet"),
+                    files(directory + "/lake/t/" + partition + "/" + file));
+        }
+    }
+
+    @Test
+    void directoriesCalledDataAndMetadataAreNoTable() throws IOException {
+        create("t/data/a.csv");
+        create("t/metadata/a.json");
+
+        assertEquals(List.of("t/data/a.csv", "t/metadata/a.json"), files(directory + "/t"));
+        assertEquals(List.of("t/data/a.csv"), files(directory + "/t/data"));
+    }
+
+    private void create(String file) throws IOException {
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.createFile(directory.resolve(file));
     }
 
     @Test
