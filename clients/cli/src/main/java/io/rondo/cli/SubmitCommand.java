@@ -310,7 +310,8 @@ public final class SubmitCommand extends Command {
 
     private static Arguments words(CommandLine line, ProgramPacker packer) {
         List<String> words = line.getArgList();
-        List<Path> libraries = paths(line, "libjars");
+        List<Path> libraries =
+                paths(line, "libjars").stream().map(packer::loadable).toList();
         if (words.isEmpty()) {
             throw new UsageException("Name a source file, a directory, a jar, or the word examples.", null);
         }
@@ -327,7 +328,7 @@ public final class SubmitCommand extends Command {
             ProgramPacker.Packed packed = packer.pack(jar, words.subList(1, words.size()), libraries);
             return new Arguments(packed.classPath(), packed.programClass(), packed.arguments());
         }
-        List<Path> classPath = new ArrayList<>(List.of(jar));
+        List<Path> classPath = new ArrayList<>(List.of(packer.loadable(jar)));
         classPath.addAll(libraries);
         String named = LoadedProgram.mainClass(jar);
         if (named != null) {

@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.StaleSignatures;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -48,9 +49,33 @@ final class JobJars implements AutoCloseable {
         }
         List<Path> jars = new ArrayList<>();
         for (Path entry : classPath) {
-            jars.add(Files.isDirectory(entry) ? packed(entry) : entry);
+            jars.add(Files.isDirectory(entry) ? packed(entry) : loadable(entry));
         }
         return jars;
+    }
+
+    /** The jar, or a copy without {@link StaleSignatures}, which is made again only if the jar has changed. */
+    private synchronized Path loadable(Path jar) throws IOException {
+        if (!StaleSignatures.occurIn(jar)) {
+            return jar;
+        }
+        String state = List.of(jar.toAbsolutePath(), Files.size(jar), Files.getLastModifiedTime(jar))
+                .toString();
+        Path copy = file("unsigned-" + UUID.nameUUIDFromBytes(state.getBytes(StandardCharsets.UTF_8)))
+                .resolve(jar.getFileName());
+        if (!Files.exists(copy)) {
+            StaleSignatures.copyWithout(jar, copy);
+        }
+        return copy;
+    }
+
+    /** The same for each of several jars and directories. */
+    List<Path> loadable(List<Path> classPath) throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path entry : classPath) {
+            all.add(loadable(entry));
+        }
+        return all;
     }
 
     private static boolean contains(List<Path> paths, Path wanted) throws IOException {

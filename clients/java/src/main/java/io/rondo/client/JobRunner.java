@@ -110,11 +110,12 @@ class JobRunner implements Jobs {
             return finish(connection.call(() -> {
                 List<Path> jars = new ArrayList<>(connection.jars().of(owner, options.classPath()));
                 jars.addAll(resources);
+                List<Path> libraries = connection.jars().loadable(options.classPath());
                 try (LoadedProgram loaded = new LoadedProgram(
                         program,
                         LoadedProgram.beside(
                                 owner,
-                                Stream.concat(resources.stream(), options.classPath().stream())
+                                Stream.concat(resources.stream(), libraries.stream())
                                         .toList()))) {
                     return connection.submit(
                             loaded,

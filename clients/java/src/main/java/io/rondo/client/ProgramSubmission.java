@@ -36,7 +36,8 @@ record ProgramSubmission(
         return connection.call(() -> {
             List<Path> jars = connection.jars().of(program, options.classPath());
             try (LoadedProgram loaded = new LoadedProgram(
-                    LoadedProgram.instantiate(program, jars), LoadedProgram.beside(program, options.classPath()))) {
+                    LoadedProgram.instantiate(program, jars),
+                    LoadedProgram.beside(program, connection.jars().loadable(options.classPath())))) {
                 return connection.submit(loaded, arguments, jars, options, Map.of());
             }
         });

@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.StaleSignatures;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -65,6 +66,25 @@ public final class ProgramPacker implements AutoCloseable {
         } catch (IOException e) {
             throw new RondoException(
                     ErrorKind.USER, "file-unreadable", "No jar can be made of " + program + ": " + e, e);
+        }
+    }
+
+    /** The jar, or a temporary copy of it without {@link StaleSignatures}. */
+    public synchronized Path loadable(Path jar) {
+        if (!StaleSignatures.occurIn(jar)) {
+            return jar;
+        }
+        try {
+            Path copy = Files.createTempDirectory(scratch(), "unsigned-").resolve(jar.getFileName());
+            StaleSignatures.copyWithout(jar, copy);
+            return copy;
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "file-unreadable",
+                    "The jar " + jar + " has a library's signature files, and no copy without them can be made: " + e
+                            + ". Leave META-INF/*.SF, *.RSA, *.DSA and *.EC out of it.",
+                    e);
         }
     }
 

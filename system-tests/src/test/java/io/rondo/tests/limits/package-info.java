@@ -1,0 +1,2 @@
+/** Tries the stated limits, and an embedded engine that runs for long, each in a JVM with a small heap. */
+package io.rondo.tests.limits;
