@@ -46,9 +46,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -82,15 +79,7 @@ public final class Worker implements AutoCloseable {
     private final String bulkAddress;
     private final ReportQueue reports;
     private final LogShipper logs;
-    /** Discards attempts that a poll starts while the worker closes. */
-    private final ExecutorService threads = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            1,
-            TimeUnit.MINUTES,
-            new SynchronousQueue<>(),
-            new DaemonThreads("attempt"),
-            new ThreadPoolExecutor.DiscardPolicy());
+    private final AttemptThreads threads = new AttemptThreads();
 
     /** Attempts that run, wait for a slot, or have ended without the master's acknowledgement. */
     private final Map<AttemptId, RunningAttempt> running = new ConcurrentHashMap<>();
@@ -390,6 +379,7 @@ public final class Worker implements AutoCloseable {
     private void clean(String job) {
         try {
             runner.forget(job);
+            threads.renew();
             Disk.deleteTree(settings.scratch().resolve(job));
         } catch (IOException e) {
             LOG.warn("the files of {} could not be removed: {}", job, e.toString());
@@ -443,7 +433,7 @@ public final class Worker implements AutoCloseable {
         }
         closed = true;
         running.values().forEach(RunningAttempt::cancel);
-        threads.shutdownNow();
+        threads.close();
         closer.close();
         scratch.close();
     }

@@ -6,6 +6,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.LocalDirectory;
@@ -19,10 +20,11 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.plan.storage.Storage;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A minicluster for one client. It starts on a thread of its own while the client plans its first job; the first call
@@ -30,8 +32,8 @@ import java.util.concurrent.ExecutionException;
  * beside their outputs.
  */
 public final class EmbeddedEngine implements Engine {
-    /** From this many on, the jobs that nobody waits for are looked up. */
-    private static final int MAX_UNWATCHED = 100;
+    /** How often the jobs that nobody waits for are looked up, which must happen before they leave the history. */
+    private static final long LOOK_SECONDS = 10;
 
     private static final Duration SUBMIT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -40,13 +42,17 @@ public final class EmbeddedEngine implements Engine {
     private final CompletableFuture<MiniCluster> starting;
     private final PathResolution paths = new PathResolution(true);
     private final Storage localFiles = new LocalStorage();
-    private final Set<String> unfinished = ConcurrentHashMap.newKeySet();
+    private final Outcomes outcomes = new Outcomes();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("outcomes"));
 
     private EmbeddedEngine(Settings settings) {
         this.settings = settings;
         this.starting = CompletableFuture.supplyAsync(
                 this::startCluster,
                 work -> new DaemonThreads("start").newThread(work).start());
+        timer.scheduleWithFixedDelay(
+                RepeatedTask.loggingFailures(this::noteEndedJobs), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Returns at once. The caller closes the engine. */
@@ -115,49 +121,50 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        if (unfinished.size() >= MAX_UNWATCHED) {
-            unfinished.removeIf(this::hasEnded);
-        }
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)
                 .prepare(request.without(SettingKey.QUEUE)); // it has no named queues
-        return new PreparedJob(submission.outputs(), () -> {
-            String job = cluster().jobs().submit(submission, SUBMIT_TIMEOUT);
-            unfinished.add(job);
-            return job;
-        });
+        return new PreparedJob(
+                submission.outputs(), () -> outcomes.begin(cluster().jobs().submit(submission, SUBMIT_TIMEOUT)));
     }
 
     @Override
     public JobStatus watch(String job, long known, long millis) {
-        JobStatus status = cluster().jobs().watch(job, known, millis);
+        JobStatus status = outcomes.of(job).orElseGet(() -> cluster().jobs().watch(job, known, millis));
         if (status.state().isFinal()) {
-            unfinished.remove(job);
+            outcomes.end(job, status);
         }
         return status;
     }
 
     @Override
     public void kill(String job, String reason) {
-        cluster().jobs().kill(job, reason);
+        if (outcomes.of(job).isEmpty()) {
+            cluster().jobs().kill(job, reason);
+        }
     }
 
-    private boolean hasEnded(String job) {
-        try {
-            return cluster().jobs().watch(job, -1, 0).state().isFinal();
-        } catch (RondoException e) {
-            return e.kind() == ErrorKind.USER; // it has left the history
+    private void noteEndedJobs() {
+        for (String job : outcomes.unfinished()) {
+            try {
+                watch(job, -1, 0);
+            } catch (RondoException e) {
+                if (e.kind() == ErrorKind.USER) { // it has left the history
+                    outcomes.forget(job);
+                }
+            }
         }
     }
 
     @Override
     public void close() {
         starting.exceptionally(failure -> null).join();
+        timer.shutdownNow();
         try (parts) {
-            unfinished.removeIf(this::hasEnded);
-            unfinished.forEach(job -> kill(job, "Its embedded engine was closed."));
-            unfinished.forEach(this::await);
+            noteEndedJobs();
+            outcomes.unfinished().forEach(job -> kill(job, "Its embedded engine was closed."));
+            outcomes.unfinished().forEach(this::await);
         } finally {
-            unfinished.clear();
+            outcomes.unfinished().forEach(outcomes::forget);
         }
     }
 }

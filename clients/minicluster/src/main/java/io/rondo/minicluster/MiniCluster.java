@@ -66,6 +66,9 @@ public final class MiniCluster implements AutoCloseable {
     /** Longer than an election takes if nothing is wrong. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
+    /** The number of finished jobs that an embedded engine keeps in its store. */
+    private static final int EMBEDDED_HISTORY = 200;
+
     private final MiniClusterSettings shape;
     private final Closer closer = new Closer();
     private final Networks networks;
@@ -291,8 +294,11 @@ public final class MiniCluster implements AutoCloseable {
 
     private void startMaster(int number) {
         Coordination coordination = closer.add(connect());
+        JobMasterSettings settings =
+                JobMasterSettings.of(shape.settings(), "master-" + number, networks.bind(), networks.host());
+        boolean shortHistory = embedded && !shape.settings().given().containsKey(SettingKey.HISTORY.key());
         masters.add(closer.add(JobMaster.start(
-                JobMasterSettings.of(shape.settings(), "master-" + number, networks.bind(), networks.host()),
+                shortHistory ? settings.withHistoryJobs(EMBEDDED_HISTORY) : settings,
                 networks.rpc(PeerRole.MASTER),
                 coordination,
                 store,

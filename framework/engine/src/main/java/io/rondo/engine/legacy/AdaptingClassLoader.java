@@ -1,5 +1,6 @@
 package io.rondo.engine.legacy;
 
+import io.rondo.engine.loading.UnloadingClassLoader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ import java.util.zip.ZipFile;
  * Loads classes as a {@link URLClassLoader} does, but adapts those that were compiled against release d0439ca. An adapted
  * class has the code source, signers and package that it would have had otherwise. All others are left to the superclass.
  */
-public class AdaptingClassLoader extends URLClassLoader {
+public class AdaptingClassLoader extends UnloadingClassLoader {
     /** The prefix of the classes that adapted code calls. They must come from the engine. */
     protected static final String RUNTIME = AdaptingClassLoader.class.getPackageName() + ".";
 
@@ -119,14 +120,14 @@ public class AdaptingClassLoader extends URLClassLoader {
     @Override
     public void close() throws IOException {
         try {
+            super.close(); // first, since it may still load classes
+        } finally {
             synchronized (jars) {
                 closed = true;
                 for (JarFile jar : jars.values()) {
                     jar.close();
                 }
             }
-        } finally {
-            super.close();
         }
     }
 }

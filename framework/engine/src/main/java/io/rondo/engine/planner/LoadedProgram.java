@@ -2,6 +2,7 @@ package io.rondo.engine.planner;
 
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;
@@ -49,7 +50,7 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
         List<String> known = own instanceof URLClassLoader urls
                 ? Stream.of(urls.getURLs()).map(URL::toString).toList()
                 : List.of();
-        return new URLClassLoader(
+        return new UnloadingClassLoader(
                 jars.stream()
                         .map(LoadedProgram::url)
                         .filter(url -> !known.contains(url.toString()))

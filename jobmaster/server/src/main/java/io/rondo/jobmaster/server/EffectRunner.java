@@ -25,7 +25,14 @@ final class EffectRunner implements AutoCloseable {
     /** How long to wait after a job could not be written to the history. */
     private static final long HISTORY_RETRY_MILLIS = 10_000;
 
-    private final PerJobExecutor storeWork = new PerJobExecutor();
+    private static final int STORE_THREADS = 256;
+    private static final int HISTORY_THREADS = 4;
+
+    private final PerJobExecutor storeWork = new PerJobExecutor("jobmaster-store", STORE_THREADS);
+
+    /** Many jobs are due for the history at once, and nobody waits for them. Their other work has ended. */
+    private final PerJobExecutor historyWork = new PerJobExecutor("jobmaster-history", HISTORY_THREADS);
+
     private final Set<RequestedEffect> runningEffects = ConcurrentHashMap.newKeySet();
     private final StoreEffects storeEffects;
     private final JobHistory history;
@@ -58,14 +65,11 @@ final class EffectRunner implements AutoCloseable {
     void run(Term term, JobEffect.OnStore effect) {
         RequestedEffect requested = new RequestedEffect(term.epoch(), effect);
         if (runningEffects.add(requested)) {
-            boolean written = effect instanceof JobEffect.WriteHistory;
-            storeWork.run(effect.job(), () -> {
-                if (written) {
-                    writeHistory(requested);
-                } else {
-                    tryOnStore(term, requested);
-                }
-            });
+            if (effect instanceof JobEffect.WriteHistory) {
+                historyWork.run(effect.job(), () -> writeHistory(requested));
+            } else {
+                storeWork.run(effect.job(), () -> tryOnStore(term, requested));
+            }
         }
     }
 
@@ -161,5 +165,6 @@ final class EffectRunner implements AutoCloseable {
     @Override
     public void close() {
         storeWork.close();
+        historyWork.close();
     }
 }

@@ -21,11 +21,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
@@ -56,9 +59,14 @@ final class JobHistory {
 
     private final FileStore store;
     private final IntSupplier level;
+    private final OptionalInt maxJobs;
+
+    /** The files of this process's jobs, the oldest first; empty without {@link #maxJobs}. */
+    private final Set<String> written = new LinkedHashSet<>();
 
     /** @param level the cluster's feature level */
-    JobHistory(FileStore store, IntSupplier level) {
+    JobHistory(FileStore store, IntSupplier level, OptionalInt maxJobs) {
+        this.maxJobs = maxJobs;
         this.store = store;
         this.level = level;
     }
@@ -94,6 +102,17 @@ final class JobHistory {
             remove(partial); // each retry writes another file
             throw e;
         }
+        oldestBesides(path(job.id(), number)).ifPresent(this::remove);
+    }
+
+    /** Notes a new file, and returns the one that has to make room for it. */
+    private synchronized Optional<String> oldestBesides(String file) {
+        if (maxJobs.isEmpty() || !written.add(file) || written.size() <= maxJobs.getAsInt()) {
+            return Optional.empty();
+        }
+        String oldest = written.iterator().next();
+        written.remove(oldest);
+        return Optional.of(oldest);
     }
 
     private void writePages(FinishedJob job, String path) {
@@ -106,11 +125,11 @@ final class JobHistory {
         }
     }
 
-    private void remove(String partial) {
+    private void remove(String file) {
         try {
-            store.delete(partial, false);
+            store.delete(file, false);
         } catch (RuntimeException e) {
-            LOG.info("{} cannot be deleted now and stays until it is old: {}", partial, e.toString());
+            LOG.info("{} cannot be deleted now and stays until it is old: {}", file, e.toString());
         }
     }
 

@@ -87,7 +87,7 @@ public final class JobMaster implements AutoCloseable {
         longestPoll = settings.workerTimeout().toMillis() / 3;
         groups = control.groups();
         parts.add(timer::shutdownNow);
-        JobHistory history = new JobHistory(store, coordination::level);
+        JobHistory history = new JobHistory(store, coordination::level, settings.historyJobs());
         StoreEffects onStore =
                 new StoreEffects(store, coordination, Runtime.getRuntime().maxMemory());
         effects = parts.add(new EffectRunner(onStore, history, timer, this::await, this::submitWithoutReply));

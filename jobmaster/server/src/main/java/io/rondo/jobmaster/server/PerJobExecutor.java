@@ -12,34 +12,53 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs work that may block, on threads of its own. The work of one job runs in order, so that a late reservation cannot
- * overtake the clean-up after an abort. Jobs do not wait for each other.
+ * overtake the clean-up after an abort. Jobs wait for each other only if all threads are taken.
  */
 final class PerJobExecutor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PerJobExecutor.class);
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("jobmaster-store"));
-    /** The waiting work of each job that has work running. */
+    private final ExecutorService threads;
+    private final int maxThreads;
+
+    /** The waiting work of each job that has a thread or waits for one. */
     private final Map<String, Queue<Runnable>> busy = new HashMap<>();
+
+    /** The jobs that wait for a thread. A pool with a queue of its own would start all threads before it reused one. */
+    private final Queue<String> withoutThread = new ArrayDeque<>();
+
+    PerJobExecutor(String name, int maxThreads) {
+        this.threads = Executors.newCachedThreadPool(new DaemonThreads(name));
+        this.maxThreads = maxThreads;
+    }
 
     void run(String job, Runnable work) {
         synchronized (busy) {
-            Queue<Runnable> waiting = busy.get(job);
-            if (waiting != null) {
-                waiting.add(work);
+            boolean known = busy.containsKey(job);
+            busy.computeIfAbsent(job, unused -> new ArrayDeque<>()).add(work);
+            if (known) {
+                return;
+            } else if (busy.size() > maxThreads) {
+                withoutThread.add(job);
                 return;
             }
-            busy.put(job, new ArrayDeque<>());
         }
-        start(job, work);
+        if (!threads.isShutdown()) {
+            threads.execute(() -> runFrom(job));
+        }
     }
 
-    private void start(String job, Runnable first) {
-        if (!threads.isShutdown()) {
-            threads.execute(() -> {
-                for (Runnable work = first; work != null; work = next(job)) {
-                    runOne(job, work);
+    private void runFrom(String first) {
+        for (String job = first; job != null && !threads.isShutdown(); ) {
+            Runnable work;
+            synchronized (busy) {
+                work = busy.get(job).poll();
+                if (work == null) {
+                    busy.remove(job);
+                    job = withoutThread.poll();
+                    continue;
                 }
-            });
+            }
+            runOne(job, work);
         }
     }
 
@@ -49,16 +68,6 @@ final class PerJobExecutor implements AutoCloseable {
             work.run();
         } catch (Throwable e) {
             LOG.error("work on {} failed", job, e);
-        }
-    }
-
-    private Runnable next(String job) {
-        synchronized (busy) {
-            Runnable next = busy.get(job).poll();
-            if (next == null) {
-                busy.remove(job);
-            }
-            return next;
         }
     }
 

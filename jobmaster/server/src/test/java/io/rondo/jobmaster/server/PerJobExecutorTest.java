@@ -1,16 +1,20 @@
 package io.rondo.jobmaster.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PerJobExecutorTest {
-    private final PerJobExecutor queues = new PerJobExecutor();
+    private final PerJobExecutor queues = new PerJobExecutor("test", 2);
     private final List<String> done = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> gate = new CompletableFuture<>();
     private final CompletableFuture<Void> last = new CompletableFuture<>();
@@ -34,6 +38,23 @@ class PerJobExecutorTest {
         });
         last.get(10, TimeUnit.SECONDS);
         assertEquals(List.of("b1", "a1", "a2"), done);
+    }
+
+    @Test
+    void jobsWaitTheirTurnIfAllThreadsAreTaken() throws Exception {
+        Set<Thread> used = ConcurrentHashMap.newKeySet();
+        CountDownLatch all = new CountDownLatch(100);
+        for (int job = 0; job < 100; job++) {
+            queues.run("j" + job, () -> {
+                gate.join();
+                used.add(Thread.currentThread());
+                all.countDown();
+            });
+        }
+        gate.complete(null);
+
+        assertTrue(all.await(10, TimeUnit.SECONDS));
+        assertEquals(2, used.size());
     }
 
     @Test

@@ -65,11 +65,21 @@ public final class InProcessNetwork implements RpcNetwork {
             return reply;
         }
         threads.execute(() -> handle(services, method, request, stamp, reply));
-        RondoException late = RondoException.retryable(
-                ErrorCode.DEADLINE_EXCEEDED, method.name() + " at " + peer + " took too long.");
-        CompletableFuture.delayedExecutor(deadline.toMillis(), TimeUnit.MILLISECONDS, threads)
-                .execute(() -> reply.completeExceptionally(late));
+        failAfter(deadline, reply, method, peer);
         return reply;
+    }
+
+    /** The reply cancels the timer, which would otherwise keep it until the deadline. */
+    private void failAfter(Duration deadline, CompletableFuture<?> reply, RpcMethod<?, ?> method, Address peer) {
+        CompletableFuture<Boolean> timer =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, deadline.toMillis(), TimeUnit.MILLISECONDS);
+        reply.whenComplete((answer, failure) -> timer.complete(false));
+        timer.thenAccept(late -> {
+            if (late) { // what waits for the reply must not run on the JDK's only timer thread
+                threads.execute(() -> reply.completeExceptionally(RondoException.retryable(
+                        ErrorCode.DEADLINE_EXCEEDED, method.name() + " at " + peer + " took too long.")));
+            }
+        });
     }
 
     @SuppressWarnings("unchecked")

@@ -1,0 +1,143 @@
+package io.rondo.tests.limits;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.client.Rondo;
+import io.rondo.jdbc.Jdbc;
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A service that runs jobs with a JDBC driver's jar on one embedded engine. It fails unless it uses as much after the
+ * last job as after a tenth of them. Arguments: the database's URL, and the number of jobs.
+ */
+final class LongService {
+    private static final int MIN_FIRST_JOBS = 10;
+    private static final int HISTORY_JOBS = 200;
+
+    /** Finished jobs in memory, which would otherwise follow the machine's speed. */
+    private static final int KEPT_JOBS = 40;
+
+    /** Idle threads of pools end after a minute. */
+    private static final Duration SETTLING = Duration.ofSeconds(90);
+
+    private LongService() {}
+
+    /** Leaves behind what libraries do: a registered driver, a thread, and an object in a ThreadLocal. */
+    public static final class Export implements Program {
+        private static final ThreadLocal<Row> LAST = new ThreadLocal<>();
+
+        record Row(long id) {}
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Jdbc.database(args.get(0)).rows("things", "id", Row.class))
+                    .map(Export::remember)
+                    .write(Text.values("out"));
+        }
+
+        private static long remember(Row row) {
+            LAST.set(row);
+            Thread waiting = new Thread(Export::waitForEver);
+            waiting.setDaemon(true);
+            waiting.start();
+            return row.id();
+        }
+
+        private static void waitForEver() {
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private record Use(long heapKiB, long metaspaceKiB, int classes, int threads, long openFiles, long files) {
+        static Use now() {
+            System.gc();
+            return new Use(
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 10,
+                    ManagementFactory.getMemoryPoolMXBeans().stream()
+                            .filter(pool -> pool.getName().equals("Metaspace"))
+                            .mapToLong(pool -> pool.getUsage().getUsed() >> 10)
+                            .sum(),
+                    ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
+                    ManagementFactory.getThreadMXBean().getThreadCount(),
+                    ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                            .getOpenFileDescriptorCount(),
+                    filesIn(new File(".")));
+        }
+
+        /** Files may vanish meanwhile, which {@code Files.walk} does not allow. */
+        private static long filesIn(File file) {
+            File[] children = file.listFiles();
+            return children == null
+                    ? 1
+                    : Arrays.stream(children).mapToLong(Use::filesIn).sum();
+        }
+
+        /** A job whose classes stay costs 1.4 MiB of metaspace, 190 classes and a thread. */
+        boolean isAbout(Use first, int roomInHistory) {
+            return heapKiB <= first.heapKiB + 6_000
+                    && metaspaceKiB <= first.metaspaceKiB + 4_000
+                    && classes <= first.classes + 600
+                    && threads <= first.threads + 10
+                    && openFiles <= first.openFiles + 10
+                    && files <= first.files + roomInHistory + KEPT_JOBS;
+        }
+    }
+
+    public static void main(String[] args) throws Exception {
+        int jobs = Integer.parseInt(args[1]);
+        int firstJobs = Math.max(MIN_FIRST_JOBS, jobs / 10);
+        int roomInHistory = Math.max(0, Math.min(jobs, HISTORY_JOBS) - firstJobs);
+        try (Rondo rondo = Rondo.embedded(Map.of("rondo.keep-jobs", Integer.toString(KEPT_JOBS)))) {
+            run(rondo, args[0], firstJobs);
+            Use first = settled();
+            System.out.println("after " + firstJobs + " jobs: " + first);
+
+            run(rondo, args[0], jobs - firstJobs);
+            Use last = settled();
+            for (long end = System.nanoTime() + SETTLING.toNanos();
+                    !last.isAbout(first, roomInHistory) && System.nanoTime() < end; ) {
+                last = settled();
+            }
+            System.out.println("after " + jobs + " jobs: " + last);
+            if (!last.isAbout(first, roomInHistory)) {
+                throw new AssertionError("The service has grown.");
+            }
+        }
+    }
+
+    /** A thread of a job may end only after a collection, and then frees more. */
+    private static Use settled() {
+        Use use = Use.now();
+        for (Use before = null; before == null || use.classes < before.classes || use.threads < before.threads; ) {
+            LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+            before = use;
+            use = Use.now();
+        }
+        return use;
+    }
+
+    private static void run(Rondo rondo, String url, int jobs) throws Exception {
+        Path driver = Path.of(Class.forName("org.postgresql.Driver")
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        for (int i = 0; i < jobs; i++) {
+            rondo.job(Export.class, url).jars(driver).overwrite().submit().await();
+        }
+    }
+}
