@@ -22,6 +22,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Formats jobs as text for people. */
@@ -58,6 +59,20 @@ final class JobReport {
             return text.toString();
         }
         return FailureText.of(status);
+    }
+
+    /** A warning if the job has guessed the character set of an input. */
+    static Optional<String> guessedCharset(JobStatus status) {
+        long rows = status.counters().getOrDefault(CounterNames.WINDOWS_1252_ROWS, 0L);
+        if (rows == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(String.format(
+                Locale.ROOT,
+                "Text that is not UTF-8 was read as Windows-1252, in %,d %s of CSV. To name the character set, use"
+                        + " CsvOptions.withCharset or -D rondo.csv=charset=NAME.",
+                rows,
+                rows == 1 ? "row" : "rows"));
     }
 
     private static void append(StringBuilder text, String label, String value) {

@@ -79,6 +79,7 @@ final class ReportingEngine extends ForwardingEngine {
             job.display().end();
             running.remove(status.job());
             ended.add(new Ended(status, job.outputs()));
+            JobReport.guessedCharset(status).ifPresent(System.err::println);
             if (!quiet && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));
             }

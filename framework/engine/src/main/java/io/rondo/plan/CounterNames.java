@@ -11,6 +11,9 @@ public final class CounterNames {
     /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
     public static final String REJECTED_ROWS = "rondo.rejected-rows";
 
+    /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
+    public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
+
     /** The group of the engine's counters. */
     private static final String ENGINE = "rondo";
 

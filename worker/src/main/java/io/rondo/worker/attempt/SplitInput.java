@@ -4,6 +4,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.plan.CounterNames;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.batch.Column;
@@ -99,6 +100,9 @@ final class SplitInput implements TaskInput {
     public void count(Map<String, Long> counters) {
         counters.put("rondo.map-input-bytes", reader.bytesRead());
         counters.put("rondo.map-input-records", records);
+        if (reader.guessedRows() > 0) {
+            counters.put(CounterNames.WINDOWS_1252_ROWS, reader.guessedRows());
+        }
         if (files > 0) {
             counters.put(AttemptRun.INPUT_FILES, files);
         }

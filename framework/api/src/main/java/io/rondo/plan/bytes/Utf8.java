@@ -51,6 +51,18 @@ public final class Utf8 {
         return new String(chars, 0, count);
     }
 
+    /** Whether the bytes from {@code from} (inclusive) to {@code to} (exclusive) are valid UTF-8. */
+    public static boolean isValid(byte[] bytes, int from, int to) {
+        for (int at = from, size; at < to; at += size) {
+            boolean asciiWord = to - at >= Long.BYTES && (ByteScan.word(bytes, at) & 0x8080808080808080L) == 0;
+            size = asciiWord ? Long.BYTES : bytes[at] >= 0 ? 1 : validSequence(bytes, at, to);
+            if (size == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The length of the valid UTF-8 sequence at this position, or 0. Overlong forms and surrogates are not valid. */
     private static int validSequence(byte[] bytes, int at, int end) {
         int b = bytes[at] & 0xFF;

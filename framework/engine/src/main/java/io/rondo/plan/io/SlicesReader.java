@@ -6,6 +6,7 @@ import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchReader;
+import io.rondo.plan.format.GuessingReader;
 import io.rondo.plan.reject.TappedInput;
 import java.io.IOException;
 import java.util.Iterator;
@@ -19,6 +20,7 @@ final class SlicesReader implements SplitReader {
     private final long length;
     private final Opener files;
     private long bytesBefore;
+    private long guessedRows;
     private FileSlice slice;
     private InputFile file;
     /** Null before the first slice and after the last. */
@@ -56,6 +58,7 @@ final class SlicesReader implements SplitReader {
     private boolean openNextSlice() throws IOException {
         if (reader != null) {
             bytesBefore += slice.length();
+            guessedRows += reader instanceof GuessingReader guessing ? guessing.guessedRows() : 0;
             if (tapped.isPresent()) {
                 tapped.get().end();
             }
@@ -96,6 +99,11 @@ final class SlicesReader implements SplitReader {
     @Override
     public long bytesRead() {
         return bytesBefore + (reader == null ? 0 : Math.max(0, reader.offset() - slice.start()));
+    }
+
+    @Override
+    public long guessedRows() {
+        return guessedRows;
     }
 
     @Override

@@ -40,6 +40,11 @@ public interface SplitReader extends RecordReader<Object, Object> {
     /** The URI of the current file, or the names of source and split. */
     String input();
 
+    /** As in {@link io.rondo.plan.format.GuessingReader}, for the slices that have been read to their ends. */
+    default long guessedRows() {
+        return 0;
+    }
+
     /** The bytes of files that have been read. */
     long bytesRead();
 }

@@ -7,7 +7,7 @@ import io.rondo.formats.csv.CsvInput;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.file.RowOutput;
 
-/** Comma-separated values as in RFC 4180, in UTF-8, with a header. */
+/** Comma-separated values. They are written as in RFC 4180, in UTF-8, with a header; a reader finds the dialect. */
 public final class Csv {
     private Csv() {}
 
@@ -22,7 +22,7 @@ public final class Csv {
         return rows(path, type, CsvOptions.DEFAULT);
     }
 
-    /** Reads another dialect. */
+    /** The same with options, which win over what is found in a file. */
     public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, CsvOptions options) {
         return new CsvInput<>(type, options).at(path);
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Input;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -57,14 +58,23 @@ class CsvTest {
         MemoryFile.text("id,text\n1,a,b\n").assertRefused(NOTES, "3 fields");
         MemoryFile.text("id,text\n1.5,a\n").assertRefused(NOTES, "\"1.5\" cannot be read as long");
         MemoryFile.text("id,text,id\n").assertRefused(NOTES, "both match");
-        MemoryFile.text("id,text,x\r1,a,b\r").assertRefused(NOTES, "CR alone");
+        MemoryFile.text("id,text,x\n1,a,b\r2,c,d\r").assertRefused(NOTES, "CR alone");
     }
 
     @Test
-    void bytesThatAreNotUtf8PassThroughButNotIntoParquet() throws IOException {
-        byte[] latin = "id,text\n1,Zoë\n2,\"é,\"\n".getBytes(StandardCharsets.ISO_8859_1);
-        List<Note> notes = new MemoryFile("a.csv", latin).rows(NOTES);
-        assertArrayEquals(latin, MemoryFile.of(Csv.rows("out"), Note.class, notes).bytes);
+    void anyBytesPassThroughAsLatin1() throws IOException {
+        byte[] latin = "id,text\n1,Zoë\u0081\n2,\"é,\"\n".getBytes(StandardCharsets.ISO_8859_1);
+        CsvOptions options = CsvOptions.DEFAULT.withCharset(StandardCharsets.ISO_8859_1);
+        List<Note> notes = new MemoryFile("a.csv", latin).rows(Csv.rows("in", Note.class, options));
+        assertArrayEquals(latin, MemoryFile.of(Csv.rows("out", options), Note.class, notes).bytes);
+    }
+
+    @Test
+    void bytesOfLinesThatAreNotUtf8PassIntoCsvButNotIntoParquet() throws IOException {
+        List<Note> notes = List.of(new Note(1, Utf8.decode(new byte[] {'Z', 'o', (byte) 0xEB}, 0, 3)));
+        assertArrayEquals(
+                "id,text\n1,Zoë\n".getBytes(StandardCharsets.ISO_8859_1),
+                MemoryFile.of(Csv.rows("out"), Note.class, notes).bytes);
         assertThrows(IllegalArgumentException.class, () -> MemoryFile.of(Parquet.rows("out"), Note.class, notes));
     }
 

@@ -273,7 +273,8 @@ class RandomWritingTest {
 
             @Override
             public boolean quoteValue(int line, int field, String text) {
-                return quoteEmpty(line, field) && (text.equals(options.nullText()) || text.startsWith("\uFEFF"));
+                return quoteEmpty(line, field)
+                        && (text.equals(options.nullText()) || text.startsWith("\uFEFF") || text.matches("(?s)'.*'"));
             }
         };
         try (CsvWriter writer = CsvWriter.builder()

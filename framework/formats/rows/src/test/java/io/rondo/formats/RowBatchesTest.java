@@ -11,6 +11,7 @@ import io.rondo.formats.csv.CsvOptions;
 import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -95,7 +96,12 @@ class RowBatchesTest {
         String cell = ("x".repeat(999) + "\n").repeat(2500);
         assertTrue(List.of(new Note(1L, cell), new Note(2L, "\r"))
                 .equals(MemoryFile.text("id,text\n1,\"" + cell + "\"\n2,\r").rows(MULTILINE)));
-        MemoryFile.text("id,text\n1,\"" + cell.repeat(7)).assertRefused(MULTILINE, "line 2: its quotes are wrong");
+        RecordLimit.Use limit = new RecordLimit(1 << 20).use();
+        try (limit) {
+            MemoryFile.text("id,text\n1,\"" + cell.repeat(7)).assertRefused(MULTILINE, "line 2: a quote is not closed");
+            MemoryFile.text("id,text\n1,a\n2," + "x".repeat(1 << 20)).assertRefused(NOTES, "line 3: the row is longer");
+        }
+        MemoryFile.text("id,text\n1,\"" + cell + "\"\n").assertRefused(NOTES, "withMultiline()");
     }
 
     @Test

@@ -153,6 +153,11 @@ public enum SettingKey {
             "",
             SettingRule.COUNT_OR_SHARE,
             "How many rows a job may set aside before it fails, such as 100 or 0.5%; empty for no limit."),
+    CSV(
+            "rondo.csv",
+            "",
+            SettingRule.TEXT,
+            "Options for CSV inputs that the program leaves open, such as skip=2 charset=windows-1250 short-rows."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
     QUEUE(
             "rondo.queue",

@@ -25,6 +25,7 @@ public final class Settings {
     private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
             SettingKey.BATCH_THRESHOLD,
             SettingKey.BROADCAST_LIMIT,
+            SettingKey.CSV,
             SettingKey.FOLD_BUFFER,
             SettingKey.MAX_REJECTS,
             SettingKey.MAX_RECORD_SIZE,

@@ -3,6 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -11,44 +12,65 @@ import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
- * Reads a slice of a CSV file. The quotes and the number of fields are checked in all rows, but a field is parsed only
- * when its value is asked for.
- *
- * <p>A slice cannot know whether it begins within quotes. But the first quoted line feed of a file is met by a slice
- * that began outside of them, and that one fails the job. Line feeds in quoted fields must be enabled explicitly.
- * Accepting them in files that happen to be one slice would let a job pass its tests and then fail on large inputs.
+ * Reads a slice of a CSV file. Each slice finds the dialect in the head of the file, so all of them agree. The quotes,
+ * the number of fields and the character set are checked in all rows, but a field is parsed only when its value is
+ * asked for.
  */
 final class CsvBatches implements SliceBatches {
-    private final InputFile file;
     private final FileSlice slice;
     private final RowType<?> type;
-    private final List<ScalarType> scalars;
-    private final CsvOptions options;
-    private final CsvText text;
-    private final CsvScanner scanner;
+    private final CsvSource source;
+    private final CsvDialect dialect;
     private final Column[] columns;
 
     /** Null for a field that the file lacks, or that has not been asked for yet. */
     private final CsvColumn[] parsers;
 
-    /** Null until the slice has shown a row. */
-    private CsvHeader header;
+    /** These three are null if another slice reads the rows. */
+    private CsvText text;
 
-    private boolean emptyLineIsRow;
+    private CsvScanner scanner;
+    private RowCheck check;
+
+    private BadRows badRows;
+    private int scanned;
+
+    /** Whether the batch has bytes that are not UTF-8. */
+    private boolean recodes;
+
+    private long guessedRows;
 
     CsvBatches(InputFile file, FileSlice slice, RowType<?> type, CsvOptions options) throws IOException {
-        this.file = file;
         this.slice = slice;
         this.type = type;
-        this.options = options;
-        scalars = type.scalars("CSV");
-        text = new CsvText(file, slice);
-        scanner = new CsvScanner(text, options);
-        columns = new Column[scalars.size()];
-        parsers = new CsvColumn[scalars.size()];
+        columns = new Column[type.fields().size()];
+        parsers = new CsvColumn[columns.length];
+        source = new CsvSource(file, slice);
+        try {
+            var head = new CsvHead(source.head(options), source.charset());
+            List<CsvSyntax> syntaxes = DialectSearch.begin(head, options);
+            CsvTable table = options.header()
+                    ? new HeaderSearch(head, options, type, syntaxes).find()
+                    : HeaderlessTable.find(head, type, syntaxes);
+            dialect = DialectSearch.complete(head, options, table);
+            byte[] headerLine = table.names() == null ? null : head.bytes(table.names());
+            text = source.rows(dialect);
+            if (text != null) {
+                scanner = new CsvScanner(source, text, dialect, slice.start() == 0 ? dialect.linesBefore() + 1 : 1);
+                check = new RowCheck(scanner, text, source.charset(), dialect, headerLine);
+            }
+        } catch (IOException | RuntimeException e) {
+            try (source) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public void reportTo(BadRows taker) {
+        badRows = taker;
     }
 
     @Override
@@ -57,84 +79,108 @@ final class CsvBatches implements SliceBatches {
     }
 
     @Override
+    public boolean mayBeBad(int field) {
+        return dialect.header().position(field) >= 0
+                && dialect.header().type(field).kind() != ScalarType.Kind.STRING;
+    }
+
+    @Override
     public int nextBatch(int[] rows) throws IOException {
-        if (header == null && !begin()) {
+        scanned = 0; // the batch has no rows if the scanner fails
+        scanned = scanner == null ? 0 : scanner.next();
+        if (scanned == 0) {
             return -1;
         }
-        int scanned = scan(Column.BATCH_ROWS);
-        int width = header.width();
+        recodes =
+                !scanner.isAscii() && !source.charset().isUtf8(text.bytes(), scanner.start(0), scanner.start(scanned));
+        boolean regular = scanner.isRegular() && !recodes;
         int count = 0;
         for (int row = 0; row < scanned; row++) {
-            int fields = scanner.fields(row);
-            if (fields == 1 && !emptyLineIsRow && scanner.start(row) == scanner.end(row)) {
-                continue;
-            } else if (fields == width) {
-                rows[count++] = row;
-            } else if (row > 0) {
-                scanner.endBefore(row);
+            try {
+                if ((regular && check.isOrdinary(row)) || isRead(row)) {
+                    rows[count++] = row;
+                }
+            } catch (BadValue e) {
+                if (row == 0) {
+                    throw new BadRow(0, e);
+                }
+                scanner.endBefore(row); // the rows before it are read first
                 break;
-            } else {
-                throw advised(new BadValue("the row has " + fields + " fields, and "
-                        + (options.header() ? "the header" : type) + " has " + width));
             }
         }
-        return scanned == 0 ? -1 : count;
+        return count;
     }
 
-    /** Finds the columns. Returns false if the slice has no line. */
-    private boolean begin() throws IOException {
-        if (scan(1) == 0) {
+    /** Reports a bad row. Throws {@link BadValue} for a row that shows that the file needs an option. */
+    private boolean isRead(int row) throws IOException {
+        if (scanner.hasSeveralLines(row)) {
+            requireOneRow(row);
+        }
+        if (check.isSkipped(row)) {
             return false;
-        } else if (options.header() && slice.start() == 0) {
-            header = CsvHeader.ofFirstRow(scanner, text.bytes(), type);
-        } else {
-            scanner.endBefore(0);
-            header = options.header() ? CsvHeader.ofFile(file, slice, options, type) : CsvHeader.implied(type);
         }
-        // An empty line is a row only where that is how a null in the file's only column is written.
-        emptyLineIsRow = header.width() == 1
-                && options.nullText().isEmpty()
-                && IntStream.range(0, columns.length)
-                        .allMatch(i -> header.position(i) != 0 || scalars.get(i).nullable());
-        return true;
+        BadValue problem = check.problem(row);
+        if (problem == null && recodes) {
+            problem = undecodable(row);
+        }
+        if (problem != null) {
+            badRows.add(row, problem);
+        }
+        return problem == null;
     }
 
-    private int scan(int most) throws IOException {
-        try {
-            return scanner.next(most);
-        } catch (BadValue e) {
-            throw advised(e);
+    private void requireOneRow(int row) throws IOException {
+        if (check.isAmbiguous(row)) {
+            throw new BadValue("a quote is open at the end of the line, but the lines up to its end look like rows."
+                    + " If quotes are text in this file, use " + RowParser.NO_QUOTES
+                    + ". If the lines are one field, use " + RowParser.MULTILINE);
+        } else if (source.mayBeCutWithinRows()) {
+            throw new BadValue("a field has several lines, and the tasks that share a compressed file cannot tell where"
+                    + " such a field ends. Use " + RowParser.MULTILINE);
         }
     }
 
-    /** A slice that begins within a quoted field may meet any problem. */
-    private BadValue advised(BadValue problem) {
-        return slice.start() == 0 || problem.getMessage().endsWith(CsvScanner.MULTILINE)
-                ? problem
-                : new BadValue(problem.getMessage() + ". " + CsvScanner.MULTILINE, problem.getCause());
+    /** Checks the fields that the record has. If the character set is a guess, one that does not fit refutes it. */
+    private BadValue undecodable(int row) {
+        CsvCharset charset = source.charset();
+        boolean guessed = false;
+        for (int field = 0; field < columns.length; field++) {
+            int position = dialect.header().position(field);
+            if (position < 0 || position >= scanner.fields(row)) {
+                continue;
+            }
+            int start = scanner.start(row, position);
+            int end = scanner.end(row, position);
+            if (!charset.isUtf8(text.bytes(), start, end)) {
+                BadValue problem = charset.problem(text.bytes(), start, end);
+                if (problem != null && charset.isKnown()) {
+                    return problem.in(name(field));
+                } else if (problem != null) {
+                    throw problem.in(name(field));
+                }
+                guessed = !charset.isKnown();
+            }
+        }
+        guessedRows += guessed ? 1 : 0;
+        return null;
+    }
+
+    private String name(int field) {
+        return type.fields().get(field).name();
     }
 
     @Override
     public void decode(int field, int[] rows, int count) {
-        int position = header.position(field);
-        if (position < 0) {
+        if (dialect.header().position(field) < 0) {
             for (int i = 0; i < count; i++) {
                 columns[field].set(rows[i], type.absent(field));
             }
             return;
         }
         if (parsers[field] == null) {
-            parsers[field] =
-                    new CsvColumn(scanner, position, header.width(), options, scalars.get(field), columns[field]);
+            parsers[field] = new CsvColumn(scanner, dialect, field, name(field), columns[field]);
         }
-        try {
-            parsers[field].parse(text.bytes(), rows, count);
-        } catch (BadRow e) {
-            throw new BadRow(
-                    e.row(),
-                    advised(((BadValue) e.getCause())
-                            .in(type.fields().get(field).name())));
-        }
+        parsers[field].parse(text.bytes(), rows, count, recodes ? source.charset() : null, badRows);
     }
 
     @Override
@@ -149,7 +195,7 @@ final class CsvBatches implements SliceBatches {
 
     @Override
     public long offset(int row) {
-        return text.offset(scanner.start(row));
+        return source.offset(scanner.start(row));
     }
 
     @Override
@@ -158,7 +204,27 @@ final class CsvBatches implements SliceBatches {
     }
 
     @Override
+    public String text(int row) {
+        return row < scanned ? source.charset().decode(text.bytes(), scanner.start(row), scanner.end(row)) : null;
+    }
+
+    @Override
+    public long line(int row) {
+        return scanner.line(row);
+    }
+
+    @Override
+    public long lines() {
+        return scanner == null ? 0 : scanner.line(0) - 1;
+    }
+
+    @Override
+    public long guessedRows() {
+        return guessedRows;
+    }
+
+    @Override
     public void close() throws IOException {
-        text.close();
+        source.close();
     }
 }

@@ -1,80 +1,103 @@
 package io.rondo.formats.csv;
 
-import io.rondo.formats.file.BadRow;
+import io.rondo.formats.file.BadRows;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.text.TextColumn;
 import io.rondo.plan.batch.Column;
-import io.rondo.plan.bytes.ByteScan;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Parses the fields of one column of a file. It knows nulls and quotes, and leaves the rest to a TextColumn. */
 final class CsvColumn {
     private final CsvScanner scanner;
+    private final String name;
     private final int position;
-    private final boolean last;
-    private final byte[] nullText;
+
+    /** Whether a row may end with this column, or before it. */
+    private final boolean mayEndRow;
+
+    private final int quote;
+
+    /** Whether a field without quotes is its own value. */
+    private final boolean verbatim;
+
+    private final byte[][] nullTexts;
+    private final int longestNullText;
     private final boolean hasEmptyValue;
+    private final CsvField field;
     private final Column column;
     private final TextColumn values;
-    private byte[] unescaped = {};
 
-    /** @param position the number of the column among the {@code width} of the file */
-    CsvColumn(CsvScanner scanner, int position, int width, CsvOptions options, ScalarType type, Column column) {
+    /** @param component the number of a field of the record, which the file has */
+    CsvColumn(CsvScanner scanner, CsvDialect dialect, int component, String name, Column column) {
         this.scanner = scanner;
-        this.position = position;
+        this.name = name;
         this.column = column;
-        last = position == width - 1;
-        nullText = options.nullText().getBytes(StandardCharsets.UTF_8);
+        CsvHeader header = dialect.header();
+        ScalarType type = header.type(component);
+        position = header.position(component);
+        mayEndRow = position >= dialect.fewestFields() - 1;
+        quote = dialect.syntax().quote();
+        verbatim = !dialect.syntax().trims() && !dialect.syntax().escapesBare();
+        nullTexts = dialect.options().nullBytes();
+        int longest = 0;
+        for (byte[] text : nullTexts) {
+            longest = Math.max(longest, text.length);
+        }
+        longestNullText = longest;
         hasEmptyValue = type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.BYTES;
-        values = new TextColumn(type, column, width);
+        field = new CsvField(dialect.syntax());
+        values = new TextColumn(type, column, header.width(), dialect.numbers());
     }
 
-    /** Fills the column for some rows of the scanner's batch, up to the first that is a {@link BadRow}. */
-    void parse(byte[] bytes, int[] rows, int count) {
+    /**
+     * Fills the column for some rows of the scanner's batch.
+     *
+     * @param charset null if the whole batch is UTF-8
+     */
+    void parse(byte[] bytes, int[] rows, int count, CsvCharset charset, BadRows badRows) {
         column.nulls = null;
         for (int i = 0; i < count; i++) {
             try {
-                parse(bytes, rows[i]);
+                parse(bytes, rows[i], charset);
             } catch (BadValue e) {
-                throw new BadRow(rows[i], e);
+                badRows.add(rows[i], e.in(name));
             }
         }
     }
 
-    private void parse(byte[] text, int row) {
-        byte[] bytes = text;
-        int start = scanner.start(row, position);
-        int end = last ? scanner.end(row) : scanner.end(row, position);
-        if (bytes[start] == CsvScanner.QUOTE) {
-            start++;
-            end--;
-            if (scanner.hasDoubledQuotes() && ByteScan.indexOf((char) CsvScanner.QUOTE, bytes, start, end) >= 0) {
-                if (unescaped.length < end - start + TextColumn.PADDING) {
-                    unescaped = new byte[end - start + TextColumn.PADDING];
-                }
-                end = unescape(bytes, start, end, unescaped);
-                start = 0;
-                bytes = unescaped;
-            }
-        } else if (end - start == nullText.length && Arrays.equals(bytes, start, end, nullText, 0, nullText.length)) {
+    private void parse(byte[] text, int row, CsvCharset charset) {
+        if (mayEndRow && position >= scanner.fields(row)) {
             column.set(row, null);
             return;
         }
-        if (start == end && !hasEmptyValue) {
+        byte[] bytes = text;
+        int start = scanner.start(row, position);
+        int end = mayEndRow ? scanner.end(row, position) : scanner.separator(row, position);
+        boolean literal = false;
+        if (bytes[start] == quote || !verbatim || charset != null) {
+            field.set(bytes, start, end, scanner.mayHaveEscapes());
+            if (charset != null) {
+                field.recode(charset);
+            }
+            bytes = field.bytes;
+            start = field.start;
+            end = field.end;
+            literal = field.literal;
+        }
+        if (end - start <= longestNullText && isNull(bytes, start, end, literal)) {
             column.set(row, null);
         } else {
             values.set(row, bytes, start, end);
         }
     }
 
-    /** Copies what is between a field's quotes, with one quote for each pair. Returns the length of the copy. */
-    static int unescape(byte[] bytes, int start, int end, byte[] target) {
-        int length = 0;
-        for (int at = start; at < end; at += bytes[at] == CsvScanner.QUOTE ? 2 : 1) {
-            target[length++] = bytes[at];
+    private boolean isNull(byte[] bytes, int start, int end, boolean literal) {
+        for (int i = 0; i < nullTexts.length && !literal; i++) {
+            if (Arrays.equals(bytes, start, end, nullTexts[i], 0, nullTexts[i].length)) {
+                return true;
+            }
         }
-        return length;
+        return start == end && !hasEmptyValue;
     }
 }

@@ -1,76 +1,140 @@
 package io.rondo.formats.csv;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.bytes.Utf8;
-import java.io.IOException;
+import io.rondo.formats.row.ScalarType;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
-/** Says where a file has the fields of a record. */
+/** The columns of a file, and where the fields of a record are among them. */
 final class CsvHeader {
-    private final int width;
+    private final List<String> names;
     private final int[] positions;
+    private final List<ScalarType> types;
 
-    private CsvHeader(int width, int[] positions) {
-        this.width = width;
+    /** By column: the type that the record reads it as, or null. */
+    private final ScalarType[] read;
+
+    private CsvHeader(List<String> names, int[] positions, List<ScalarType> types) {
+        this.names = names;
         this.positions = positions;
-    }
-
-    /** For a file without a header, whose columns are the record's components. */
-    static CsvHeader implied(RowType<?> type) {
-        int width = type.fields().size();
-        return new CsvHeader(width, IntStream.range(0, width).toArray());
-    }
-
-    /** Reads the header for a slice that begins after it. */
-    static CsvHeader ofFile(InputFile file, FileSlice slice, CsvOptions options, RowType<?> type) throws IOException {
-        var firstByte = new FileSlice(slice.uri(), slice.identity(), 0, 1, slice.fileLength(), slice.hosts());
-        try (var text = new CsvText(file, firstByte)) {
-            var scanner = new CsvScanner(text, options);
-            return scanner.next(1) == 0 ? of(List.of(""), type) : ofFirstRow(scanner, text.bytes(), type);
+        this.types = types;
+        read = new ScalarType[names.size()];
+        for (int field = 0; field < positions.length; field++) {
+            if (positions[field] >= 0) {
+                read[positions[field]] = types.get(field);
+            }
         }
     }
 
-    /** Takes row 0 of a scanner's batch as the header. */
-    static CsvHeader ofFirstRow(CsvScanner scanner, byte[] bytes, RowType<?> type) {
-        int last = scanner.fields(0) - 1;
-        return of(
-                IntStream.rangeClosed(0, last)
-                        .mapToObj(i -> name(bytes, scanner.start(0, i), i == last ? scanner.end(0) : scanner.end(0, i)))
-                        .toList(),
-                type);
+    /** Throws {@link BadValue} if a field has no column, or two. */
+    static CsvHeader of(List<String> names, RowType<?> type) {
+        return new CsvHeader(names, type.positionsIn(names), type.scalars("CSV"));
     }
 
-    private static String name(byte[] bytes, int start, int end) {
-        if (bytes[start] != CsvScanner.QUOTE) {
-            return Utf8.decode(bytes, start, end - start);
-        }
-        byte[] name = new byte[end - start];
-        return Utf8.decode(name, 0, CsvColumn.unescape(bytes, start + 1, end - 1, name));
+    /** For a file that is read without a record. */
+    static CsvHeader of(List<String> names) {
+        return new CsvHeader(names, new int[0], List.of());
     }
 
-    private static CsvHeader of(List<String> names, RowType<?> type) {
-        if (names.stream().anyMatch(name -> name.replace("\r\n", "").contains("\r"))) {
-            throw new BadValue("its lines end with CR alone. Convert them to LF");
+    /**
+     * For a file without a header, whose columns are the record's components.
+     *
+     * @param all false if it lacks those that its directories give
+     */
+    static CsvHeader implied(RowType<?> type, boolean all) {
+        int[] positions = new int[type.fields().size()];
+        int width = 0;
+        for (int field = 0; field < positions.length; field++) {
+            positions[field] = all || !type.hasDefault(field) ? width++ : -1;
         }
-        try {
-            return new CsvHeader(names.size(), type.positionsIn(names));
-        } catch (BadValue e) {
-            throw new BadValue("in the header, " + e.getMessage()
-                    + ". CsvOptions are for files with another delimiter or no header");
-        }
+        return new CsvHeader(Collections.nCopies(width, "?"), positions, type.scalars("CSV"));
+    }
+
+    List<String> names() {
+        return names;
     }
 
     /** The number of fields in each row. */
     int width() {
+        return read.length;
+    }
+
+    /** The number of columns up to the last that has a name. */
+    int namedWidth() {
+        int width = width();
+        while (width > 1 && names.get(width - 1).isBlank() && read[width - 1] == null) {
+            width--;
+        }
         return width;
     }
 
     /** The column of a record's field; -1 if the file lacks it. */
     int position(int field) {
         return positions[field];
+    }
+
+    ScalarType type(int field) {
+        return types.get(field);
+    }
+
+    /** How many of the record's fields have a column. */
+    int matches() {
+        int matches = 0;
+        for (int position : positions) {
+            matches += position < 0 ? 0 : 1;
+        }
+        return matches;
+    }
+
+    boolean isRead(int column) {
+        return column < read.length && read[column] != null;
+    }
+
+    /** Whether the record reads a column as something other than text. */
+    boolean isTyped(int column) {
+        return isRead(column)
+                && read[column].kind() != ScalarType.Kind.STRING
+                && read[column].javaClass() != Character.class;
+    }
+
+    boolean isNumber(int column) {
+        return isRead(column) && Number.class.isAssignableFrom(read[column].javaClass());
+    }
+
+    /** Whether the record can hold a row of empty fields. */
+    boolean holdsNulls() {
+        for (int column = 0; column < read.length; column++) {
+            if (isTyped(column) && !read[column].nullable()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the record can hold a null in the only column. */
+    boolean holdsEmptyLine() {
+        return read[0] == null || read[0].nullable();
+    }
+
+    /** How many values show by their types that they are a row of the record; -1 if they cannot be one. */
+    int evidenceOfRow(List<String> values) {
+        int evidence = values.size() == width() ? 0 : -1;
+        for (int column = 0; column < width() && evidence >= 0; column++) {
+            if (isTyped(column) && !values.get(column).isBlank()) {
+                evidence = fits(values.get(column), read[column]) ? evidence + 1 : -1;
+            }
+        }
+        return evidence;
+    }
+
+    private static boolean fits(String value, ScalarType type) {
+        try {
+            var unused = type.parse(value, NumberStyle.USUAL);
+            return true;
+        } catch (BadValue e) {
+            return e.isAmbiguous();
+        }
     }
 }

@@ -2,19 +2,28 @@ package io.rondo.formats.csv;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.format.Configurable;
 import java.io.IOException;
+import java.util.Map;
 
 /** Reads CSV files as records. */
-public final class CsvInput<R> extends RowInput<R> {
+public final class CsvInput<R> extends RowInput<R> implements Configurable<Long, R> {
     private final CsvOptions options;
 
     public CsvInput(Class<R> rows, CsvOptions options) {
         super("CSV", rows);
         this.options = options;
         new CsvEncoding(options).check(type);
+    }
+
+    @Override
+    public InputFormat<Long, R> configured(Map<String, String> settings) {
+        String setting = settings.getOrDefault(CsvSetting.KEY, "");
+        return setting.isEmpty() ? this : new CsvInput<>(type.javaClass(), CsvSetting.addTo(options, setting));
     }
 
     @Override

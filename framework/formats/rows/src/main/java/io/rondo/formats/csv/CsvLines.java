@@ -2,64 +2,116 @@ package io.rondo.formats.csv;
 
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Writes the lines of one file. A field is written as it is, and then put in quotes if it needs them. */
 final class CsvLines implements RowEncoding.RowByRow {
     private static final int FLUSH_BYTES = 1 << 14;
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
+    /** A spreadsheet takes a cell that begins so for a formula. The last four are the same signs in full width. */
+    private static final String FORMULA_STARTS = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
+
+    private final RowType<?> type;
     private final ScalarType[] types;
+    private final CsvSyntax syntax;
     private final byte delimiter;
     private final byte[] nullText;
+    private final byte[][] nullTexts;
+    private final boolean decimalComma;
+    private final boolean forSpreadsheets;
     /** Whether the dialect is one in which even a number may need quotes. */
     private final boolean quotesNumbers;
     /** By byte: whether a field that contains it needs quotes. */
     private final boolean[] reserved = new boolean[256];
 
     private final OutputStream out;
+    /** These two are null for UTF-8. */
+    private final Writer recoded;
+
+    private final CharsetEncoder encoder;
     private final ByteOutput lines = new ByteOutput(1024);
 
+    /** Empty unless a reader would skip a row that equals it. */
+    private byte[] headerLine = {};
+
+    private boolean quotesAll;
+
     CsvLines(RowType<?> type, CsvOptions options, OutputStream out) {
-        this.types = type.scalars("CSV").toArray(new ScalarType[0]);
-        this.delimiter = (byte) options.delimiter();
-        this.nullText = StoredValues.bytes(options.nullText());
-        this.quotesNumbers =
-                nullText.length > 0 || Character.isLetterOrDigit(delimiter) || delimiter == '.' || delimiter == '-';
+        this.type = type;
         this.out = out;
-        for (int each : new int[] {delimiter, '"', '\r', '\n'}) {
-            reserved[each] = true;
+        types = type.scalars("CSV").toArray(new ScalarType[0]);
+        syntax = CsvSyntax.of(options);
+        delimiter = (byte) options.delimiter();
+        nullTexts = options.nullBytes();
+        nullText = nullTexts[0];
+        decimalComma = ",".equals(options.text(CsvOption.DECIMAL));
+        forSpreadsheets = options.isOn(CsvOption.SPREADSHEETS);
+        quotesNumbers = nullText.length > 0
+                || !options.others().isEmpty()
+                || Character.isLetterOrDigit(delimiter)
+                || delimiter == '.'
+                || delimiter == '-';
+        // A spreadsheet may cut a line at another delimiter than the file's.
+        String special = forSpreadsheets ? "\r\n,;\t" : "\r\n";
+        for (int i = 0; i < special.length(); i++) {
+            reserved[special.charAt(i)] = true;
         }
+        reserved['\\'] = syntax.escapes();
+        reserved[delimiter] = true;
+        if (syntax.quote() != CsvSyntax.NONE) {
+            reserved[syntax.quote()] = true;
+        }
+        String name = options.text(CsvOption.CHARSET);
+        Charset charset = name == null ? StandardCharsets.UTF_8 : Charset.forName(name);
+        encoder = charset.equals(StandardCharsets.UTF_8) ? null : charset.newEncoder();
+        recoded = encoder == null ? null : new OutputStreamWriter(out, charset.newEncoder());
         if (options.header()) {
             for (int i = 0; i < types.length; i++) {
-                writeText(type.fields().get(i).name(), i);
+                writeObject(type.fields().get(i).name(), i);
                 endField(i);
             }
+            headerLine = types.length > 1 ? Arrays.copyOf(lines.bytes, lines.position) : headerLine;
         }
     }
 
     @Override
     public void write(Column[] components, int row) throws IOException {
+        int start = lines.position;
+        writeFields(components, row);
+        if (wrote(start, headerLine)) {
+            lines.position = start;
+            quotesAll = true;
+            writeFields(components, row);
+            quotesAll = false;
+        }
+        if (lines.position >= FLUSH_BYTES) {
+            flush();
+        }
+    }
+
+    private void writeFields(Column[] components, int row) {
         for (int i = 0; i < types.length; i++) {
             Column column = components[i];
             if (column.isNull(row)) {
                 lines.write(nullText, 0, nullText.length);
             } else if (column.numbers == null) {
-                writeText(column.objects[row], i);
+                writeObject(column.objects[row], i);
             } else {
                 writeNumber(column.numbers[row], i);
             }
             endField(i);
-        }
-        if (lines.position >= FLUSH_BYTES) {
-            flush();
         }
     }
 
@@ -73,62 +125,130 @@ final class CsvLines implements RowEncoding.RowByRow {
             case BYTE, SHORT, INT, LONG -> ValueText.writeLong(number, lines);
             case DOUBLE -> ValueText.writeDouble(Double.longBitsToDouble(number), lines);
             default -> {
-                writeText(Column.box(number, types[field].javaClass()), field);
+                writeObject(Column.box(number, types[field].javaClass()), field);
                 return;
             }
         }
-        if (quotesNumbers && needsQuotes(start, field)) {
-            quote(start);
+        if (quotesNumbers) {
+            endValue(start, field, true);
         }
     }
 
-    private void writeText(Object value, int field) {
+    private void writeObject(Object value, int field) {
         int start = lines.position;
+        boolean formula = forSpreadsheets && !(value instanceof Number) && isFormula(ScalarType.format(value));
+        if (formula) {
+            lines.writeByte('\'');
+        }
         ValueText.write(value, lines);
-        if (needsQuotes(start, field)) {
-            quote(start);
+        if (encoder != null && !encoder.canEncode(ScalarType.format(value))) {
+            throw refusal(field, "the text has a character that " + encoder.charset() + " lacks");
+        }
+        if (formula) {
+            quote(start, field);
+        } else {
+            endValue(start, field, value instanceof Number);
         }
     }
 
-    /** Quotes also keep a text from being read as null, or its start as a byte order mark or as a binary file's. */
+    private static boolean isFormula(String text) {
+        int first = 0;
+        while (first < text.length() && text.charAt(first) == ' ') {
+            first++;
+        }
+        return first < text.length() && FORMULA_STARTS.indexOf(text.charAt(first)) >= 0;
+    }
+
+    private void endValue(int start, int field, boolean isNumber) {
+        for (int at = start; decimalComma && isNumber && at < lines.position; at++) {
+            lines.bytes[at] = lines.bytes[at] == '.' ? (byte) ',' : lines.bytes[at];
+        }
+        if (quotesAll || needsQuotes(start, field)) {
+            quote(start, field);
+        }
+    }
+
+    /**
+     * Quotes also keep a text from being read as null, as padded, as a comment or as standing in single quotes, and
+     * its start as a byte order mark or as a binary file's.
+     */
     private boolean needsQuotes(int start, int field) {
         byte[] bytes = lines.bytes;
-        int length = lines.position - start;
-        boolean found = false;
-        for (int at = start; at < start + length; at++) {
+        int end = lines.position;
+        boolean found = start == end;
+        for (int at = start; at < end; at++) {
             found |= reserved[bytes[at] & 0xFF];
         }
-        return found
-                || length == 0
-                || (length == nullText.length && begins(start, nullText))
-                || (length >= BYTE_ORDER_MARK.length && bytes[start] < 0 && begins(start, BYTE_ORDER_MARK))
-                || (field == 0 && bytes[start] == 0);
+        for (byte[] text : nullTexts) {
+            found |= wrote(start, text);
+        }
+        if (found) {
+            return true;
+        }
+        byte first = bytes[start];
+        return (first == '\'' && bytes[end - 1] == '\'' && end - start > 1)
+                || (first < 0
+                        && end - start >= CsvHead.BYTE_ORDER_MARK.length
+                        && CsvHead.afterMark(bytes, start) > start)
+                || (field == 0 && (first == 0 || first == syntax.comment()))
+                || (syntax.trims() && (first == ' ' || bytes[end - 1] == ' '));
     }
 
-    private boolean begins(int start, byte[] prefix) {
-        return Arrays.equals(lines.bytes, start, start + prefix.length, prefix, 0, prefix.length);
+    /** Whether the bytes from an index on are these. */
+    private boolean wrote(int start, byte[] other) {
+        return lines.position - start == other.length
+                && Arrays.equals(lines.bytes, start, lines.position, other, 0, other.length);
     }
 
-    private void quote(int start) {
+    private void quote(int start, int field) {
         byte[] text = Arrays.copyOfRange(lines.bytes, start, lines.position);
         lines.position = start;
-        lines.writeByte('"');
+        if (syntax.quote() == CsvSyntax.NONE) {
+            writeBare(text, field);
+            return;
+        }
+        lines.writeByte(syntax.quote());
         for (byte each : text) {
-            if (each == '"') {
-                lines.writeByte('"');
+            if (each == syntax.quote() || (each == '\\' && syntax.escapes())) {
+                lines.writeByte(syntax.escapes() ? '\\' : each);
             }
             lines.writeByte(each);
         }
-        lines.writeByte('"');
+        lines.writeByte(syntax.quote());
+    }
+
+    private void writeBare(byte[] text, int field) {
+        for (byte each : text) {
+            if (each != delimiter && each != '\n' && each != '\r' && (each != '\\' || !syntax.escapes())) {
+                lines.writeByte(each);
+            } else if (syntax.escapes()) {
+                int control = "\t\n\r".indexOf(each);
+                lines.writeByte('\\');
+                lines.writeByte(control < 0 ? each : "tnr".charAt(control));
+            } else {
+                throw refusal(field, "the text has a delimiter or a line end, which needs quotes or backslash escapes");
+            }
+        }
+    }
+
+    private BadValue refusal(int field, String problem) {
+        return new BadValue(problem).in(type.fields().get(field).name());
     }
 
     private void flush() throws IOException {
-        out.write(lines.bytes, 0, lines.position);
+        if (recoded == null) {
+            out.write(lines.bytes, 0, lines.position);
+        } else {
+            recoded.write(new String(lines.bytes, 0, lines.position, StandardCharsets.UTF_8));
+        }
         lines.position = 0;
     }
 
     @Override
     public void finish() throws IOException {
         flush();
+        if (recoded != null) {
+            recoded.flush();
+        }
     }
 }

@@ -14,14 +14,12 @@ import java.util.Arrays;
  * delimiters and line feeds that remain are <em>separators</em>, and their positions are listed. So the work has few
  * branches that depend on the lengths of fields. The method is that of Langdale and Lemire's simdjson, with longs for
  * vectors.
+ *
+ * <p>That serves for rows of one line with regular quotes. At any other row the blocks stop, a {@link RowParser} adds
+ * that row to the batch, and the blocks begin again after it.
  */
 final class CsvScanner {
     static final int BLOCK = Long.SIZE;
-    static final byte QUOTE = '"';
-    static final String MULTILINE = "If fields contain line feeds, use CsvOptions.DEFAULT.withMultiline()";
-
-    /** Keeps a quote that is never closed from drawing the rest of the file into memory. */
-    private static final int MAX_OPEN_MIB = 16;
 
     /** So many separators are listed at once, whether or not the block has them: that is quicker than to ask. */
     private static final int LISTED_AT_ONCE = 12;
@@ -33,11 +31,17 @@ final class CsvScanner {
     /** A product with this has the high bits of all eight bytes in its highest byte. */
     private static final long GATHER = 0x0002040810204081L;
 
-    private static final int NO_FAULT = -1;
-
+    private final CsvSource source;
     private final CsvText text;
+    private final RowParser parser;
     private final byte delimiter;
-    private final boolean multiline;
+    private final byte quote;
+
+    /** All bits are set if the syntax has quotes, and else none. */
+    private final long hasQuotes;
+
+    /** Whether blocks can serve the syntax at all. */
+    private final boolean inBlocks;
 
     /** The positions of the batch's separators, after that of the byte before the batch. */
     private int[] separators = new int[4 * BLOCK];
@@ -49,8 +53,19 @@ final class CsvScanner {
 
     private int rows;
     private long firstLine = 1;
-    private boolean quotedLineFeeds;
-    private boolean doubledQuotes;
+    private boolean escapes;
+
+    /** The bits that any word of the batch has. */
+    private long allWords;
+
+    /** Whether the parser has added a row to the batch. Unless it has, the next two arrays are blank. */
+    private boolean parsed;
+
+    /** By row: the line feeds within it. */
+    private final int[] innerFeeds = new int[Column.BATCH_ROWS];
+
+    /** By row: what is wrong with its quotes. */
+    private final BadValue[] faults = new BadValue[Column.BATCH_ROWS];
 
     /** All bits are set if the next block begins within quotes, and else none. */
     private long open;
@@ -58,92 +73,138 @@ final class CsvScanner {
     /** 1 if a quote that begins the next block follows a separator or a closing quote, and else 0. */
     private long mayOpen;
 
-    /** The position of the byte at which the quotes are wrong. */
-    private int fault;
+    /** Whether the blocks have met a row that is the parser's. */
+    private boolean stopped;
 
-    CsvScanner(CsvText text, CsvOptions options) {
+    /** @param firstLine the number of the text's first line */
+    CsvScanner(CsvSource source, CsvText text, CsvDialect dialect, long firstLine) {
+        this.source = source;
         this.text = text;
-        delimiter = (byte) options.delimiter();
-        multiline = options.multiline();
+        this.firstLine = firstLine;
+        CsvSyntax syntax = dialect.syntax();
+        parser = new RowParser(text, syntax, dialect.options().multiline());
+        delimiter = (byte) syntax.delimiter();
+        quote = (byte) syntax.quote();
+        hasQuotes = syntax.quote() == CsvSyntax.NONE ? 0 : -1;
+        inBlocks = !syntax.escapes() && !syntax.trims();
         separators[0] = -1;
     }
 
     /**
-     * Goes on to the next batch, which ends before a row with wrong quotes.
+     * Goes on to the next batch.
      *
-     * @return the number of rows, from 1 to {@code most}; 0 at the end
-     * @throws BadValue if the quotes of row 0 are wrong
+     * @return the number of rows, from 1 to {@link Column#BATCH_ROWS}; 0 at the end of the slice
+     * @throws BadValue if row 0 has no end within bounds
      */
-    int next(int most) throws IOException {
+    int next() throws IOException {
         firstLine = line(rows);
         int start = start(rows);
-        scan(start, most);
-        while (rows == 0) {
-            if (fault != NO_FAULT) {
-                throw wrongQuotes();
-            } else if (text.end() - separators[separatorCount - 1] > MAX_OPEN_MIB << 20) {
-                throw new BadValue("its quotes are wrong (a quote is open for more than " + MAX_OPEN_MIB + " MiB)");
-            }
+        scan(start);
+        while (rows == 0 && source.owns(start)) {
             text.dropBefore(start);
             start = 0;
             separators[0] = -1;
-            if (!readMore()) {
+            if (!text.extend() && text.end() == 0) {
                 return 0;
             }
-            scan(0, most);
+            scan(0);
         }
         return rows;
     }
 
-    /** Reads more lines. An unfinished row is scanned again, so its text is at least doubled. */
-    private boolean readMore() throws IOException {
-        int unfinished = text.end();
-        boolean more = text.extend();
-        if (!more && unfinished > 0) {
-            throw new BadValue("a quote is open until the end of the file");
-        }
-        for (boolean left = more; left && text.end() - unfinished < unfinished; ) {
-            left = text.extend();
-        }
-        return more;
-    }
-
-    private BadValue wrongQuotes() {
-        int found = text.bytes()[fault] & 0xFF;
-        return new BadValue(
-                found == '\n'
-                        ? "a quote is open at the end of the line. " + MULTILINE
-                        : "its quotes are wrong (Unexpected character after closing quote: '%s' (0x%x))"
-                                .formatted(found == '\r' ? "\\r" : (char) found, found));
-    }
-
-    private void scan(int start, int most) {
+    private void scan(int start) {
         separators[0] = start - 1;
-        separatorCount = 1;
         rows = 0;
-        quotedLineFeeds = false;
-        doubledQuotes = false;
+        escapes = false;
+        allWords = 0;
+        if (parsed) {
+            Arrays.fill(innerFeeds, 0);
+            Arrays.fill(faults, null);
+            parsed = false;
+        }
+        for (boolean more = true; more && hasNextRow(); ) {
+            more = (!inBlocks || scanBlocks()) && hasNextRow() && parseRow();
+        }
+        rows = Math.min(rows, Column.BATCH_ROWS);
+        while (rows > 0 && !source.owns(start(rows - 1))) {
+            rows--;
+        }
+        if (start(rows) - start > text.limit()) {
+            endBeforeLongRow();
+        }
+    }
+
+    private boolean hasNextRow() {
+        return rows < Column.BATCH_ROWS && start(rows) < text.end() && source.owns(start(rows));
+    }
+
+    /** The window has room for more than a small limit allows. */
+    private void endBeforeLongRow() {
+        for (int row = 0; row < rows; row++) {
+            if (end(row) - start(row) > text.limit()) {
+                rows = row;
+                if (row == 0) {
+                    throw text.tooLong("the row");
+                }
+            }
+        }
+    }
+
+    /** Adds the next row. Returns false if the batch ends before it. */
+    private boolean parseRow() {
+        if (parser.parse(start(rows)) == RowParser.UNFINISHED) {
+            return false;
+        }
+        if (parser.fault() != null && parser.lines() > RowParser.MAX_LINES) { // to go on would take quadratic time
+            if (rows == 0) {
+                throw parser.problem();
+            }
+            return false;
+        }
+        int last = rowStarts[rows];
+        if (separators.length <= last + parser.fields()) {
+            separators = Arrays.copyOf(separators, 2 * (last + parser.fields()));
+        }
+        for (int field = 0; field < parser.fields(); field++) {
+            separators[++last] = parser.separator(field);
+        }
+        faults[rows] = parser.fault() == null ? null : parser.problem();
+        innerFeeds[rows] = parser.fault() == null ? parser.lines() - 1 : 0;
+        rowStarts[++rows] = last;
+        parsed = true;
+        escapes = true;
+        return true;
+    }
+
+    /** Adds rows. Returns true if it has stopped before one that is the parser's. */
+    private boolean scanBlocks() {
+        separatorCount = rowStarts[rows] + 1;
         open = 0;
         mayOpen = 1;
-        fault = NO_FAULT;
+        stopped = false;
         byte[] bytes = text.bytes();
-        for (int at = start, end = text.end(); at < end && rows < most && fault == NO_FAULT; at += BLOCK) {
+        for (int at = start(rows), end = text.end(); at < end && rows < Column.BATCH_ROWS && !stopped; at += BLOCK) {
             scanBlock(bytes, at);
         }
-        rows = Math.min(rows, most);
+        return stopped;
     }
 
     private void scanBlock(byte[] bytes, int at) {
         long eachDelimiter = delimiter * EACH_BYTE;
+        long eachQuote = quote * EACH_BYTE;
         long delimiters = 0;
         long feeds = 0;
         long quotes = 0;
+        long words = 0;
         for (int i = 0; i < BLOCK; i += Long.BYTES) {
             long word = ByteScan.word(bytes, at + i);
+            words |= word;
             delimiters |= matches(word, eachDelimiter) << i;
             feeds |= matches(word, '\n' * EACH_BYTE) << i;
-            quotes |= matches(word, QUOTE * EACH_BYTE) << i;
+            quotes |= matches(word, eachQuote) << i;
         }
+        allWords |= words;
+        quotes &= hasQuotes;
         long found = delimiters | feeds;
         if ((quotes | open) == 0) {
             mayOpen = found >>> (BLOCK - 1);
@@ -164,8 +225,8 @@ final class CsvScanner {
     }
 
     /**
-     * Returns the candidates that are separators, up to a fault. A doubled quote needs no care: it closes the quotes
-     * and opens them again.
+     * Returns the candidates that are separators, up to a byte that stops the blocks. A doubled quote needs no care:
+     * it closes the quotes and opens them again.
      */
     private long outsideQuotes(byte[] bytes, int at, long candidates, long feeds, long allQuotes) {
         long quotes = allQuotes;
@@ -180,23 +241,20 @@ final class CsvScanner {
         long found = candidates & ~within;
         open = within >> (BLOCK - 1);
         mayOpen = (found | closing) >>> (BLOCK - 1);
-        doubledQuotes |= (closing & quotes >>> 1) != 0 || (closing >>> (BLOCK - 1) != 0 && bytes[at + BLOCK] == QUOTE);
-        quotedLineFeeds |= (feeds & within) != 0;
+        escapes |= (closing & quotes >>> 1) != 0 || (closing >>> (BLOCK - 1) != 0 && bytes[at + BLOCK] == quote);
 
-        int firstFault = multiline || (feeds & within) == 0 ? NO_FAULT : Long.numberOfTrailingZeros(feeds & within);
-        // What follows these is a fault, a CR, or in the next block.
+        stopped = (feeds & within) != 0;
+        int stop = Long.numberOfTrailingZeros(feeds & within);
+        // What follows these is irregular, a CR, or in the next block.
         for (long unsure = closing & ~((candidates | quotes) >>> 1); unsure != 0; unsure &= unsure - 1) {
             int after = Long.numberOfTrailingZeros(unsure) + 1;
             if (!mayFollowQuote(bytes, at + after)) {
-                firstFault = firstFault == NO_FAULT ? after : Math.min(firstFault, after);
+                stopped = true;
+                stop = Math.min(stop, after);
                 break;
             }
         }
-        if (firstFault == NO_FAULT) {
-            return found;
-        }
-        fault = at + firstFault;
-        return firstFault == BLOCK ? found : found & (1L << firstFault) - 1;
+        return stop == BLOCK ? found : found & (1L << stop) - 1;
     }
 
     /** Sets each bit to the parity of the bits up to and including it. */
@@ -210,7 +268,7 @@ final class CsvScanner {
 
     private boolean mayFollowQuote(byte[] bytes, int at) {
         byte next = bytes[at];
-        return next == delimiter || next == QUOTE || next == '\n' || (next == '\r' && bytes[at + 1] == '\n');
+        return next == delimiter || next == quote || next == '\n' || (next == '\r' && bytes[at + 1] == '\n');
     }
 
     /** The first entry is written even for a block without a line feed, and then does not count. */
@@ -259,31 +317,52 @@ final class CsvScanner {
         return separators[rowStarts[row] + field] + 1;
     }
 
-    /** Where a field ends that is not its row's last. */
-    int end(int row, int field) {
+    /** The delimiter or line feed after a field. */
+    int separator(int row, int field) {
         return separators[rowStarts[row] + field + 1];
     }
 
-    /** Where a row's text and its last field end, which is before the line end. */
-    int end(int row) {
-        int feed = separators[rowStarts[row + 1]];
-        return feed > 0 && text.bytes()[feed - 1] == '\r' ? feed - 1 : feed;
+    /** Where a field ends, which is before the line end if it is its row's last. */
+    int end(int row, int field) {
+        int separator = separator(row, field);
+        byte[] bytes = text.bytes();
+        return separator > 0 && bytes[separator - 1] == '\r' && bytes[separator] == '\n' ? separator - 1 : separator;
     }
 
-    /** False if no field of the batch has a doubled quote. */
-    boolean hasDoubledQuotes() {
-        return doubledQuotes;
+    /** Where a row's text ends. */
+    int end(int row) {
+        return end(row, fields(row) - 1);
+    }
+
+    /** False if no field of the batch has a doubled quote, or a backslash that escapes. */
+    boolean mayHaveEscapes() {
+        return escapes;
+    }
+
+    /** True only if all bytes of the batch are ASCII. */
+    boolean isAscii() {
+        return !parsed && (allWords & HIGH_BITS) == 0;
+    }
+
+    /** Whether each row of the batch is one line with regular quotes. */
+    boolean isRegular() {
+        return !parsed;
+    }
+
+    /** What is wrong with the quotes of a row; null if nothing is. */
+    BadValue fault(int row) {
+        return faults[row];
+    }
+
+    boolean hasSeveralLines(int row) {
+        return innerFeeds[row] > 0;
     }
 
     /** The line of the slice in which a row begins, from 1. */
     long line(int row) {
-        if (!quotedLineFeeds) {
-            return firstLine + row;
-        }
-        long line = firstLine;
-        int end = start(row);
-        for (int at = start(0); at < end; at = ByteScan.indexOf('\n', text.bytes(), at, end) + 1) {
-            line++;
+        long line = firstLine + row;
+        for (int before = 0; parsed && before < row; before++) {
+            line += innerFeeds[before];
         }
         return line;
     }

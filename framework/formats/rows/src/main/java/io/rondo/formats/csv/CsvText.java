@@ -1,61 +1,131 @@
 package io.rondo.formats.csv;
 
-import io.rondo.api.codec.ByteView;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
-import io.rondo.plan.format.LineRuns;
-import java.io.Closeable;
+import io.rondo.formats.row.BadValue;
+import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * A window on the text of a slice. It holds whole lines in UTF-8, each of which ends with a line feed, and then a
- * block of zeros. The engine's lines know slices, compressed files and byte order marks.
+ * A window on a text. Up to {@link #end} it holds whole lines, each of which ends with a line feed. The start of the
+ * next line and a block of zeros follow. What it holds does not depend on how many bytes the stream gives at once.
  */
-final class CsvText implements Closeable {
-    private static final int MAX_ARRAY = Integer.MAX_VALUE - 16;
-    private static final int SPARE_BYTES = "\r\n".length() + CsvScanner.BLOCK;
+final class CsvText {
+    /** The size of a window for reading rows. */
+    static final int WINDOW = 1 << 20;
 
-    private final LineRuns lines;
-    private byte[] bytes = {};
+    /** The size of a window for a look at a few lines. */
+    static final int GLANCE = 1 << 16;
+
+    private static final int LINE_END = "\r\n".length();
+    private static final int SPARE_BYTES = LINE_END + CsvScanner.BLOCK + Long.BYTES;
+
+    private final InputStream in;
+    private final RecordLimit limit = RecordLimit.current();
+    private byte[] bytes = new byte[SPARE_BYTES];
+    private int capacity;
+    private int filled;
     private int end;
+    private boolean exhausted;
 
     /** The position of the window's first byte, as in keys. */
     private long position;
 
-    CsvText(InputFile file, FileSlice slice) throws IOException {
-        lines = new LineRuns(file, slice);
-        position = slice.start();
+    /** @param position that of the stream's first byte */
+    CsvText(InputStream in, long position, int capacity) {
+        this.in = in;
+        this.position = position;
+        this.capacity = capacity;
+    }
+
+    /** Reads at least so many bytes at once from now on. */
+    void widen(int least) {
+        capacity = Math.max(capacity, least);
     }
 
     /** Drops the bytes before an index. */
     void dropBefore(int index) {
-        System.arraycopy(bytes, index, bytes, 0, end - index);
+        System.arraycopy(bytes, index, bytes, 0, filled - index + CsvScanner.BLOCK);
         position += index;
-        end -= index;
+        filled -= index;
+        end = Math.max(0, end - index);
     }
 
-    /** Appends lines. Returns false if the slice has no more. */
-    boolean extend() throws IOException {
-        if (!lines.next()) {
-            return false;
+    /**
+     * Drops the rest of a line that began before the text. It is not kept, since it may be larger than the memory.
+     * Returns false if it has not ended before a position.
+     */
+    boolean dropLine(long before) throws IOException {
+        while (end == 0) {
+            dropBefore(filled);
+            if (exhausted || position >= before) {
+                return false;
+            }
+            read();
         }
-        ByteView run = lines.value();
-        position = lines.key() - end;
-        int needed = Math.addExact(end + SPARE_BYTES, run.length);
-        if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(needed, (int) Math.min(MAX_ARRAY, needed * 9L / 8)));
-        }
-        System.arraycopy(run.bytes, run.offset, bytes, end, run.length);
-        end += run.length;
-        if (bytes[end - 1] != '\n') {
-            bytes[end++] = '\r'; // so that a CR at the end of the file stays data
-            bytes[end++] = '\n';
-        }
-        Arrays.fill(bytes, end, end + CsvScanner.BLOCK, (byte) 0);
+        dropBefore(nextLine(0));
         return true;
     }
 
+    /** Appends lines. Returns false if there are no more. An unfinished row is scanned again, so it gets as much room. */
+    boolean extend() throws IOException {
+        int before = end;
+        while (end == before && !exhausted) {
+            long most = Math.min(Integer.MAX_VALUE - 16L - SPARE_BYTES, Math.max(4 * WINDOW, limit.bytes()) + 2L);
+            if (filled >= most) {
+                throw tooLong(before > 0 ? "a quote is not closed, or its row" : "the row");
+            }
+            capacity = (int) Math.min(most, Math.max(capacity, 2L * filled));
+            read();
+        }
+        return end > before;
+    }
+
+    private void read() throws IOException {
+        if (bytes.length < capacity + SPARE_BYTES) {
+            bytes = Arrays.copyOf(bytes, capacity + SPARE_BYTES);
+        }
+        int before = filled;
+        filled += in.readNBytes(bytes, filled, capacity - filled);
+        exhausted = filled < capacity;
+        if (exhausted && filled > 0 && bytes[filled - 1] != '\n') {
+            bytes[filled++] = '\r'; // so that a CR at the end of the file stays data
+            bytes[filled++] = '\n';
+        }
+        Arrays.fill(bytes, filled, filled + CsvScanner.BLOCK, (byte) 0);
+        int last = filled;
+        while (last > before && bytes[last - 1] != '\n') {
+            last--;
+        }
+        end = last > before ? last : end;
+    }
+
+    /** Whether a line begins at an index, which may be the {@link #end}: then it is read. */
+    boolean hasLine(int index) throws IOException {
+        return index < end || extend();
+    }
+
+    /** The index after the line feed that follows an index. */
+    int nextLine(int index) {
+        return ByteScan.indexOf('\n', bytes, index, end) + 1;
+    }
+
+    /** The most bytes that a row may have. */
+    int limit() {
+        return limit.bytes();
+    }
+
+    BadValue tooLong(String what) {
+        return new BadValue(limit.exceededBy(what));
+    }
+
+    /** Whether the text has no lines after the window. */
+    boolean exhausted() {
+        return exhausted;
+    }
+
+    /** Reading may replace the array. */
     byte[] bytes() {
         return bytes;
     }
@@ -64,18 +134,7 @@ final class CsvText implements Closeable {
         return end;
     }
 
-    /** The position of a byte in the decompressed file. */
     long position(int index) {
         return position + index;
-    }
-
-    /** The position of a byte for messages and progress. */
-    long offset(int index) {
-        return lines.decompresses() ? lines.offset() : position(index);
-    }
-
-    @Override
-    public void close() throws IOException {
-        lines.close();
     }
 }

@@ -8,6 +8,7 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.format.GuessingReader;
 import io.rondo.plan.reject.RejectingReader;
 import io.rondo.plan.usage.PlainRecords;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.BitSet;
  * <p>A column is decoded when it is asked for, and its first bad row fails. But where bad rows are set aside, each
  * batch is checked whole before it is offered, so that the rejects do not depend on what the steps ask for.
  */
-final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader {
+final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader {
     private final RowInput<R> input;
     private final String format;
     private final RowType<R> type;
@@ -318,6 +319,11 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     @Override
     public long rows() {
         return rowsRead;
+    }
+
+    @Override
+    public long guessedRows() {
+        return batches == null ? 0 : batches.guessedRows();
     }
 
     @Override

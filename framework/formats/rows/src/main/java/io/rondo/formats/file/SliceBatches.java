@@ -25,6 +25,11 @@ public interface SliceBatches extends Closeable {
         return true;
     }
 
+    /** As in {@link io.rondo.plan.format.GuessingReader}. */
+    default long guessedRows() {
+        return 0;
+    }
+
     /** Called once, before the first batch. */
     void select(BitSet fields);
 

@@ -131,6 +131,11 @@ public final class RowType<R> implements ColumnType {
         return value;
     }
 
+    /** Whether {@link #withDefaults} has given a field a value, or a null. */
+    public boolean hasDefault(int field) {
+        return defaults.containsKey(field);
+    }
+
     /** The values with which a row begins: those of the fields that {@link #positionsIn} has not found, and nulls. */
     public Object[] blankRow(int[] positions) {
         Object[] values = new Object[positions.length];

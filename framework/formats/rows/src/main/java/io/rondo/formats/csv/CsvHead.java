@@ -1,0 +1,173 @@
+package io.rondo.formats.csv;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The first lines of a file, as rows in whichever syntax is tried. They are the same for each slice. */
+final class CsvHead {
+    static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+
+    private static final int SAMPLE_ROWS = 100;
+
+    private final CsvText text;
+    private final CsvCharset charset;
+
+    /** The index of the first line that is not skipped. */
+    private int start;
+
+    private long skipped;
+
+    /**
+     * A row of the head.
+     *
+     * @param start its index in the text
+     * @param next the index of the row after it
+     * @param fault null if its quotes are right
+     * @param raw its fields as they stand
+     * @param values the same without padding, quotes and escapes
+     */
+    record Row(int start, int next, int lines, RowParser.Fault fault, List<String> raw, List<String> values) {
+        int width() {
+            return values.size();
+        }
+
+        /** The number of fields up to the last that has a value. */
+        int filledWidth() {
+            int width = width();
+            while (width > 0 && values.get(width - 1).isBlank()) {
+                width--;
+            }
+            return width;
+        }
+
+        int filledFields() {
+            int filled = 0;
+            for (String value : values) {
+                filled += value.isBlank() ? 0 : 1;
+            }
+            return filled;
+        }
+
+        boolean isBlank() {
+            return filledWidth() == 0;
+        }
+
+        boolean beginsWith(int character) {
+            return !raw.get(0).isEmpty() && raw.get(0).charAt(0) == character;
+        }
+    }
+
+    CsvHead(CsvText text, CsvCharset charset) throws IOException {
+        this.text = text;
+        this.charset = charset;
+        start = text.hasLine(0) ? afterMark(text.bytes(), 0) : 0;
+    }
+
+    /** The index after a byte order mark, or the same index if there is none. */
+    static int afterMark(byte[] bytes, int at) {
+        int end = at + BYTE_ORDER_MARK.length;
+        return Arrays.equals(bytes, at, end, BYTE_ORDER_MARK, 0, BYTE_ORDER_MARK.length) ? end : at;
+    }
+
+    /** Skips the first line. Returns false if there is none. Indexes that were known are then void. */
+    boolean skipLine() throws IOException {
+        if (!text.hasLine(start)) {
+            return false;
+        }
+        start = text.nextLine(start);
+        skipped++;
+        if (start == text.end()) {
+            text.dropBefore(start);
+            start = 0;
+        }
+        return true;
+    }
+
+    int start() {
+        return start;
+    }
+
+    boolean hasLine(int at) throws IOException {
+        return text.hasLine(at);
+    }
+
+    int nextLine(int at) {
+        return text.nextLine(at);
+    }
+
+    /** The text of a line, without its line end. */
+    String line(int at) {
+        return charset.decode(text.bytes(), at, beforeLineEnd(at, text.nextLine(at) - 1));
+    }
+
+    private int beforeLineEnd(int from, int separator) {
+        byte[] bytes = text.bytes();
+        return separator > from && bytes[separator] == '\n' && bytes[separator - 1] == '\r' ? separator - 1 : separator;
+    }
+
+    /** The bytes of a row, without its line end. */
+    byte[] bytes(Row row) {
+        return Arrays.copyOfRange(text.bytes(), row.start(), beforeLineEnd(row.start(), row.next() - 1));
+    }
+
+    long position(int at) {
+        return text.position(at);
+    }
+
+    /** The number of lines of the file before an index. */
+    long linesBefore(int index) {
+        long lines = skipped;
+        for (int at = start; at < index; at = text.nextLine(at)) {
+            lines++;
+        }
+        return lines;
+    }
+
+    String charsetName() {
+        return charset.name(text.bytes(), 0, text.end());
+    }
+
+    /** Parses the row that begins with a line. */
+    Row row(CsvSyntax syntax, int at) throws IOException {
+        var parser = new RowParser(text, syntax, false);
+        int next = parser.parseWhole(at);
+        byte[] bytes = text.bytes();
+        var field = new CsvField(syntax);
+        boolean oneLine = parser.fault() != null || bytes[at] == syntax.comment();
+        List<String> raw = new ArrayList<>();
+        List<String> values = new ArrayList<>();
+        for (int i = 0, from = at; i < parser.fields(); from = parser.separator(i++) + 1) {
+            int to = beforeLineEnd(from, parser.separator(i));
+            raw.add(charset.decode(bytes, from, to));
+            if (!oneLine) {
+                field.set(bytes, from, to, true);
+            }
+            boolean same = oneLine || field.end - field.start == to - from;
+            values.add(same ? raw.get(i) : charset.decode(field.bytes, field.start, field.end));
+        }
+        return new Row(at, next, parser.lines(), parser.fault(), raw, values);
+    }
+
+    /** The rows from which a dialect is judged. */
+    List<Row> sample(CsvSyntax syntax, int from) throws IOException {
+        return rows(syntax, from, SAMPLE_ROWS, CsvText.GLANCE / 2);
+    }
+
+    /** Rows other than blank ones and comments, which begin within so many bytes. They end at a quote left open. */
+    List<Row> rows(CsvSyntax syntax, int from, int most, int bytes) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        for (int at = from; rows.size() < most && at - from < bytes && text.hasLine(at); ) {
+            Row row = row(syntax, at);
+            if (!row.isBlank() && !row.beginsWith(syntax.comment())) {
+                rows.add(row);
+            }
+            if (row.fault() == RowParser.Fault.OPEN_FOR_TOO_LONG) {
+                break;
+            }
+            at = row.next();
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,88 @@
+package io.rondo.formats.csv;
+
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The options of a dialect, by their names in the setting {@code rondo.csv}, and the values that they take. */
+enum CsvOption {
+    DELIMITER,
+    HEADER,
+    MULTILINE,
+    NULL,
+    CHARSET,
+    SKIP,
+    COMMENT,
+    QUOTE,
+    BACKSLASH_ESCAPES,
+    SHORT_ROWS,
+    SKIP_EMPTY_ROWS,
+    TRIM,
+    DECIMAL,
+    SPREADSHEETS;
+
+    /** The value of {@link #QUOTE} for a file without quotes. */
+    static final String NONE = "none";
+
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    String word() {
+        return word;
+    }
+
+    static CsvOption called(String word) {
+        for (CsvOption option : values()) {
+            if (option.word.equals(word)) {
+                return option;
+            }
+        }
+        throw new IllegalArgumentException("CSV has no option called " + word + ". Choose among: "
+                + Arrays.stream(values())
+                        .filter(option -> option != SPREADSHEETS)
+                        .map(CsvOption::word)
+                        .collect(Collectors.joining(", "))
+                + ".");
+    }
+
+    /** Throws IllegalArgumentException unless the option can have this value beside this delimiter. */
+    void check(String value, char delimiter) {
+        boolean sign = value.length() == 1 && value.matches("\\p{Punct}") && value.charAt(0) != delimiter;
+        String expected =
+                switch (this) {
+                    case DELIMITER -> value.length() == 1 ? null : "one character, or tab, space, semicolon or bar";
+                    case NULL -> null;
+                    case CHARSET -> isCharset(value) ? null : "the name of a character set, such as windows-1250";
+                    case SKIP -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
+                    case COMMENT -> sign ? null : "an ASCII sign other than the delimiter, such as #";
+                    case QUOTE ->
+                        (sign && !value.equals("\\")) || value.equals(NONE)
+                                ? null
+                                : "an ASCII sign other than the delimiter or a backslash, or none";
+                    case DECIMAL -> value.equals(".") || value.equals(",") ? null : "a point or a comma";
+                    default -> value.equals("true") || value.equals("false") ? null : "true or false";
+                };
+        if (expected != null) {
+            throw new IllegalArgumentException(
+                    "The CSV option " + word + " must be " + expected + ", not \"" + value + "\".");
+        }
+    }
+
+    private static boolean isCharset(String name) {
+        try {
+            return Charset.isSupported(name);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Names an option in a message, in both of its forms.
+     *
+     * @param call a method of {@link CsvOptions} with its arguments
+     * @param setting the same in {@code rondo.csv}
+     */
+    static String advice(String call, String setting) {
+        return "CsvOptions." + call + " or -D rondo.csv=" + setting;
+    }
+}

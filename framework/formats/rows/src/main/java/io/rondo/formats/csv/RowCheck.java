@@ -1,0 +1,164 @@
+package io.rondo.formats.csv;
+
+import io.rondo.formats.csv.CsvDialect.Habit;
+import io.rondo.formats.row.BadValue;
+import io.rondo.plan.bytes.ByteScan;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Judges the rows that a scanner has found: which are skipped, which have a wrong shape, and which are in doubt. */
+final class RowCheck {
+    /** DOS ended its files with this byte. */
+    private static final byte END_OF_FILE = 0x1A;
+
+    private final CsvScanner scanner;
+    private final CsvText text;
+    private final CsvCharset charset;
+    private final CsvDialect dialect;
+    private final CsvSyntax syntax;
+    private final CsvHeader header;
+
+    /** The header as the file has it; null if a row that equals it is data. */
+    private final byte[] headerLine;
+
+    private final boolean keepsEmptyRows;
+
+    /** By byte: whether a row that begins with it might be skipped. */
+    private final boolean[] suspect = new boolean[256];
+
+    /** @param headerLine null if there is none */
+    RowCheck(CsvScanner scanner, CsvText text, CsvCharset charset, CsvDialect dialect, byte[] headerLine) {
+        this.scanner = scanner;
+        this.text = text;
+        this.charset = charset;
+        this.dialect = dialect;
+        syntax = dialect.syntax();
+        header = dialect.header();
+        // In a list of words, one may well be the name of the list.
+        this.headerLine = header.width() == 1 && !header.isTyped(0) ? null : headerLine;
+        keepsEmptyRows = header.holdsNulls() && !dialect.options().isOn(CsvOption.SKIP_EMPTY_ROWS);
+        for (int first :
+                new int[] {syntax.delimiter(), syntax.quote(), syntax.comment(), ' ', '\t', '\r', '\n', END_OF_FILE}) {
+            suspect[first & 0xFF] = true;
+        }
+        if (this.headerLine != null) {
+            suspect[headerLine[0] & 0xFF] = true;
+            suspect[CsvHead.BYTE_ORDER_MARK[0] & 0xFF] = true;
+        }
+    }
+
+    /** A quick test for a row of a regular batch. If it fails, the other methods decide. */
+    boolean isOrdinary(int row) {
+        return scanner.fields(row) == header.width() && !suspect[text.bytes()[scanner.start(row)] & 0xFF];
+    }
+
+    /** Whether a row is a comment, is empty, or repeats the header, as in files that were joined. */
+    boolean isSkipped(int row) {
+        byte[] bytes = text.bytes();
+        int start = scanner.start(row);
+        int end = scanner.end(row);
+        boolean wellShaped = scanner.fault(row) == null && scanner.fields(row) == header.width();
+        if (bytes[start] == syntax.comment() || (bytes[start] == '#' && dialect.has(Habit.COMMENTS) && !wellShaped)) {
+            return true;
+        } else if (wellShaped && keepsEmptyRows) {
+            // An empty line is a row only where that is how a null in the file's only column is written.
+            if (start == end) {
+                return !dialect.options().nullTexts().contains("") || !header.holdsEmptyLine();
+            }
+        } else if (isEmpty(bytes, start, end)) {
+            return true;
+        }
+        return headerLine != null
+                && end - start >= headerLine.length
+                && Arrays.equals(
+                        bytes, Math.min(end, CsvHead.afterMark(bytes, start)), end, headerLine, 0, headerLine.length);
+    }
+
+    private boolean isEmpty(byte[] bytes, int start, int end) {
+        for (int at = start; at < end; at++) {
+            byte each = bytes[at];
+            if (each == syntax.quote() && bytes[at + 1] == each && bytes[at + 2] != each) {
+                at++;
+            } else if (each != syntax.delimiter() && each != ' ' && each != '\t' && each != END_OF_FILE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** What is wrong with the quotes or the number of fields of a row; null if nothing is. */
+    BadValue problem(int row) {
+        int fields = scanner.fields(row);
+        if (scanner.fault(row) != null) {
+            return scanner.fault(row);
+        } else if (fields == header.width() || (fields < header.width() ? mayBeShort(row) : mayBeLong(row))) {
+            return null;
+        }
+        return new BadValue("the row has " + fields + (fields == 1 ? " field" : " fields") + ", and "
+                + (dialect.options().header() ? "the header" : "the record") + " has " + header.width() + advice(row));
+    }
+
+    /** The header may have delimiters at its end that rows lack. But a row that ends with one may have lost another. */
+    private boolean mayBeShort(int row) {
+        int fields = scanner.fields(row);
+        return dialect.options().isOn(CsvOption.SHORT_ROWS)
+                || (fields >= header.namedWidth()
+                        && (fields == dialect.usualWidth() || scanner.start(row, fields - 1) < scanner.end(row)));
+    }
+
+    /** A row may have delimiters at its end, unless one within a value may have pushed an empty field there. */
+    private boolean mayBeLong(int row) {
+        return isEmpty(text.bytes(), scanner.start(row, header.width()), scanner.end(row))
+                && (scanner.fields(row) == dialect.usualWidth() || dialect.has(Habit.FILLS_LAST_COLUMN));
+    }
+
+    private String advice(int row) {
+        byte[] bytes = text.bytes();
+        int start = scanner.start(row);
+        int end = scanner.end(row);
+        if (bytes[start] == '#') {
+            return ". If it is a comment, use " + CsvOption.advice("withComments('#')", "comment=#");
+        } else if (scanner.hasSeveralLines(row)) {
+            return ". Its quotes span several lines. If quotes are text in this file, use " + RowParser.NO_QUOTES;
+        } else if (scanner.fields(row) < header.width()) {
+            return ". To read the missing fields as nulls, use " + CsvOption.advice("withShortRows()", "short-rows");
+        }
+        String line = charset.decode(bytes, start, end);
+        BadValue foreign = charset.isUtf8(bytes, start, end) ? null : charset.problem(bytes, start, end);
+        if (foreign != null) { // a character of two bytes may end with the delimiter
+            return "; " + foreign.getMessage();
+        } else if (line.contains("\r")) {
+            return ". It holds a CR alone, which ends a line only in a file whose first line ends so";
+        } else if (line.contains("\\") && !syntax.escapes()) {
+            return ". If backslashes escape, use " + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
+        } else if (line.contains(syntax.delimiter() + " \"") && !syntax.trims()) {
+            return ". If spaces precede quotes, use " + CsvOption.advice("withTrimming(true)", "trim");
+        } else if (line.startsWith("'") || line.contains(syntax.delimiter() + "'")) {
+            return ". If fields stand in single quotes, use " + CsvOption.advice("withQuote('\\'')", "quote=single");
+        } else if (header.width() == 1 && header.isNumber(0) && syntax.delimiter() == ',') {
+            return ". If that is a decimal comma, use " + CsvOption.advice("withDecimalMark(',')", "decimal=,");
+        }
+        return "";
+    }
+
+    /** Whether a row of several lines would be several rows if quotes were text. */
+    boolean isAmbiguous(int row) {
+        if (dialect.options().multiline() || dialect.has(Habit.QUOTES) || syntax.quote() == CsvSyntax.NONE) {
+            return false;
+        }
+        byte[] bytes = text.bytes();
+        String delimiter = Pattern.quote(String.valueOf(syntax.delimiter()));
+        for (int at = scanner.start(row), end = scanner.end(row), feed; at < end; at = feed + 1) {
+            feed = ByteScan.indexOf('\n', bytes, at, text.end());
+            String line = charset.decode(bytes, at, feed);
+            if (!line.isBlank()
+                    && (line.indexOf(syntax.delimiter()) < 0
+                            ? header.width() > 1 || header.evidenceOfRow(List.of(line)) < 0
+                            : header.evidenceOfRow(List.of(line.split(delimiter, -1))) < 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

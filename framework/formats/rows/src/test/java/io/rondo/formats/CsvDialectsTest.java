@@ -1,0 +1,303 @@
+package io.rondo.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
+import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.csv.CsvPreview;
+import io.rondo.formats.row.Column;
+import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.Configurable;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** CSV as people and their programs save it. */
+class CsvDialectsTest {
+    record Town(long id, String name) {}
+
+    record Pair(String left, String right) {}
+
+    record Price(String item, BigDecimal euros) {}
+
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final CsvOptions DEFAULT = CsvOptions.DEFAULT;
+    private static final Input<Long, Town> TOWNS = Csv.rows("in", Town.class);
+    private static final List<Town> TWO = List.of(new Town(1, "Malmö"), new Town(2, "Évora"));
+
+    @Test
+    void theDialectIsFoundByTheRecordsColumns() throws IOException {
+        for (String text : List.of(
+                "id;name\n1;Malmö\n2;Évora\n",
+                "id\tname\r\n1\tMalmö\r\n2\tÉvora",
+                "id|name|\n1|Malmö|\n2|Évora|\n",
+                "sep=:\nid:name\n1:Malmö\n2:Évora\n",
+                "\uFEFF\"sep=;\"\r\nid;name\r\n1;Malmö\r\n2;Évora\r\n",
+                "Towns, by number\n,\nid,name\n1,Malmö\n2,Évora\n",
+                "\"A title\nof two lines\";\nYear;2024\n\nid;name\n1;Malmö\n2;Évora\n",
+                "# it's \"new\n# id,name\nid,name\n1,Malmö\n# more\n2,Évora\n",
+                "# id,name\n1,Malmö\n2,Évora\n",
+                "\n \nid,name\n\n1,Malmö\n   \n,\n\"\",\"\"\n,,,\n2,Évora\n\032",
+                "id,name\n1,Malmö,\n2,Évora,\n",
+                "id,name\n1,Malmö\n2,Évora,,\n",
+                "id,name,\n1,Malmö\n2,Évora\n",
+                "\uFEFFid,name\n1,Malmö\n\uFEFFid,name\r\nid,name\n2,Évora\n",
+                "id, name\n1, Malmö \n2, \"Évora\"\n",
+                "id,name\n1, \"Malmö\"\n2, \"Évora\" \n",
+                " ID  | Name \n  1 | Malmö\n  2 | Évora\n",
+                "id,name\r1,Malmö\r2,\"Évora\"\r",
+                "id,name\r\r\n1,Malmö\r\r\n2,Évora\r\r\n",
+                "'id','name'\n'1','Malmö'\n2,Évora\n",
+                "id,name\n1,'Malmö'\n2,'Évora'\n")) {
+            assertRead(TWO, MemoryFile.text(text), TOWNS);
+        }
+    }
+
+    @Test
+    void aFileWithoutHeaderShowsItsDelimiterByItsRows() throws IOException {
+        var prices = Csv.rows("in", Price.class, DEFAULT.withoutHeader());
+        assertRead(
+                List.of(new Price("fig", new BigDecimal("2.5")), new Price("elm", new BigDecimal("3"))),
+                MemoryFile.text("fig;2,5\nelm;3\n"),
+                prices);
+        assertRefused(MemoryFile.text("fig;2,5\n"), prices, "semicolons and decimal commas", "withDelimiter");
+        assertRead(List.of(new Price("a;b", new BigDecimal("3"))), MemoryFile.text("a;b,3\n"), prices);
+        assertRead(List.of(new Price("fig", new BigDecimal("3"))), MemoryFile.text("fig , 3\n"), prices);
+        assertRead(
+                List.of(new Price("fig", new BigDecimal("3"))),
+                new MemoryFile("item=fig/a.csv", "3\n".getBytes(UTF_8)),
+                prices);
+    }
+
+    @Test
+    void semicolonsComeWithDecimalCommas() throws IOException {
+        assertRead(
+                List.of(new Price("fig", new BigDecimal("7.25")), new Price("elm", new BigDecimal("1300"))),
+                MemoryFile.text("item;euros\nfig;7,25\nelm;1.300\n"),
+                Csv.rows("in", Price.class));
+    }
+
+    @Test
+    void whatIsPlainDataStaysAsItIs() throws IOException {
+        var pairs = Csv.rows("in", Pair.class);
+        assertRead(
+                List.of(new Pair("#1", " b "), new Pair(null, null), new Pair("'tis", "dogs'"), new Pair("a;b", "\r.")),
+                MemoryFile.text("left,right\n#1, b \n,\n'tis,dogs'\na;b,\r.\n"),
+                pairs);
+        record Spaced(String a, @Column(" b") String b) {}
+        assertRead(List.of(new Spaced("1", " 2")), MemoryFile.text("a, b\n1, 2\n"), Csv.rows("in", Spaced.class));
+        record Word(String word) {}
+        assertRead(
+                List.of(new Word("word"), new Word(null), new Word(" "), new Word("a;b")),
+                MemoryFile.text("word\nword\n\n \na;b\n"),
+                Csv.rows("in", Word.class));
+        List<Pair> tricky = List.of(new Pair("left", "right"), new Pair("'a'", "x"));
+        for (List<Pair> rows : List.of(tricky, List.of(tricky.get(1), tricky.get(1)))) {
+            assertRead(rows, MemoryFile.of(Csv.rows("out"), Pair.class, rows), pairs);
+        }
+    }
+
+    @Test
+    void characterSetsAreFound() throws IOException {
+        String text = "id,name\r\n1,Malmö\r\n2,\"Évora\"\r\n";
+        for (Charset charset : List.of(UTF_16LE, UTF_16BE, WINDOWS)) {
+            assertRead(TWO, saved(text, charset), TOWNS);
+        }
+        for (Charset charset : List.of(UTF_16LE, UTF_16BE, Charset.forName("UTF-32LE"))) {
+            assertRead(TWO, saved("\uFEFF" + text.replace(',', '\t'), charset), TOWNS);
+        }
+        record Size(@Column("Maß") String text) {}
+        assertRead(List.of(new Size("«été» 5 €")), saved("Maß\n«été» 5 €\n", WINDOWS), Csv.rows("in", Size.class));
+    }
+
+    @Test
+    void whatCannotBeWindows1252NamesTheOption() throws IOException {
+        Map<String, String> names = Map.of("windows-1251", "Самара", "Shift_JIS", "ポ、ソ表", "ISO-8859-7", "Αθηνα");
+        for (var name : names.entrySet()) {
+            Charset charset = Charset.forName(name.getKey());
+            MemoryFile file = saved("id|name\n1|" + name.getValue() + "\n", charset);
+            assertRefused(file, TOWNS, "line 2", "withCharset", "rondo.csv=charset=");
+            assertRead(List.of(new Town(1, name.getValue())), file, towns(DEFAULT.withCharset(charset)));
+            record Id(long id) {}
+            if (!name.getKey().equals("Shift_JIS")) { // one of its characters ends with a bar
+                assertRead(List.of(new Id(1)), file, Csv.rows("in", Id.class));
+            }
+        }
+        assertRefused(saved("id,name\n1,Malmö\n", WINDOWS), towns(DEFAULT.withCharset(UTF_8)), "not valid", "UTF-8");
+    }
+
+    @Test
+    void quotesThatAreTextAreReadOrNamed() throws IOException {
+        assertRead(
+                List.of(new Town(1, "\"Big\" Apple"), new Town(2, "Rome")),
+                MemoryFile.text("id\tname\n1\t\"Big\" Apple\n2\tRome\n"),
+                TOWNS);
+        var speech = MemoryFile.text("id\tname\n1\t\"Come in.\n2\tSit down.\"\n");
+        assertRefused(speech, TOWNS, "line 2", "withoutQuotes()", "withMultiline()");
+        assertRead(
+                List.of(new Town(1, "\"Come in."), new Town(2, "Sit down.\"")), speech, towns(DEFAULT.withoutQuotes()));
+        assertRead(
+                List.of(new Town(1, "Main St\nParis, TX"), new Town(2, "\n")),
+                MemoryFile.text("id,name\n1,\"Main St\nParis, TX\"\n2,\"\n\"\n"),
+                TOWNS);
+    }
+
+    @Test
+    void whatIsInDoubtNamesTheOptionThatSettlesIt() throws IOException {
+        record Doubt(String text, String call, String setting, String name) {}
+        for (Doubt doubt : List.of(
+                new Doubt("id,name\n1,\"a \\\"b\\\\\"\n", "withBackslashEscapes()", "backslash-escapes", "a \"b\\"),
+                new Doubt("id,name\n1\n", "withShortRows()", "short-rows", null),
+                new Doubt("id,name\n# new\n1,a\n", "withComments('#')", "comment=#", "a"),
+                new Doubt("id,name\n1,\"a\"b\n", "withoutQuotes()", "quote=none", "\"a\"b"),
+                new Doubt("7,b\nid,name\n1,a\n", "withSkippedLines(1)", "skip=1", "a"),
+                new Doubt("1,a\n", "withoutHeader()", "header=false", "a"))) {
+            var file = MemoryFile.text(doubt.text());
+            assertRefused(file, TOWNS, doubt.call(), doubt.setting());
+            assertRead(List.of(new Town(1, doubt.name())), file, configured(TOWNS, doubt.setting()));
+        }
+        assertRefused(MemoryFile.text("id,name\n1,\n2,Paris, TX\n3,a,\n"), TOWNS, "line 3", "3 fields");
+        assertRefused(MemoryFile.text("id,name\n1,\n2,a\n3,a,\n"), TOWNS, "line 4", "3 fields");
+        record Lax(@Column(optional = true) String name) {}
+        assertRefused(MemoryFile.text("id:name\n1:a\n"), Csv.rows("in", Lax.class), "no column matches");
+    }
+
+    @Test
+    void aProgramWinsOverTheSettingAndTheSettingOverTheFile() throws IOException {
+        var file = MemoryFile.text("sep=,\nid;name\n1;-\n2;not known\n");
+        List<Town> nameless = List.of(new Town(1, null), new Town(2, null));
+        assertRead(nameless, file, configured(TOWNS, "delimiter=semicolon null=- null='not known'"));
+        var given = towns(DEFAULT.withDelimiter(';').withNullTexts("-", "not known"));
+        assertRead(nameless, file, configured(given, "delimiter=tab null=x"));
+        assertRefused(file, configured(towns(DEFAULT.withDelimiter(',')), "delimiter=;"), "withDelimiter(';')");
+        assertRefused(MemoryFile.text("Towns\nid,name\n"), towns(DEFAULT.withSkippedLines(0)), "no column id");
+        assertRead(List.of(new Town(1, " a")), MemoryFile.text("id, name\n1, a\n"), towns(DEFAULT.withTrimming(false)));
+        assertRead(
+                List.of(), MemoryFile.text("left,right\n,\n"), Csv.rows("in", Pair.class, DEFAULT.withoutEmptyRows()));
+        for (String wrong : List.of("skp=1", "skip=-1", "charset=ansi", "delimiter=ab", "quote=,", "header=no")) {
+            assertTrue(assertThrows(IllegalPlan.class, () -> configured(TOWNS, wrong))
+                    .getMessage()
+                    .contains("rondo.csv"));
+        }
+    }
+
+    @Test
+    void backslashesWithoutQuotesAreThoseOfDatabases() throws IOException {
+        assertRead(
+                List.of(new Town(1, "a\tb\nc\nd"), new Town(2, null), new Town(3, "\\N")),
+                MemoryFile.text("1\ta\\tb\\nc\\\nd\n2\t\\N\n3\t\\\\N\n"),
+                configured(TOWNS, "header=false quote=none backslash-escapes null=\\N"));
+    }
+
+    @Test
+    void aCompressedFileThatMayBeCutNeedsTheOptionForLateLineBreaks() throws IOException {
+        List<Town> late = new ArrayList<>(
+                IntStream.range(0, 200).mapToObj(id -> new Town(id, "a")).toList());
+        late.add(new Town(200, "b\nc"));
+        assertEquals(late, packed(late, "gzip").rows(TOWNS));
+        packed(late, "bzip2").assertRefused(TOWNS, "withMultiline()");
+        List<Town> early = late.subList(199, 201);
+        assertRead(early, packed(early, "bzip2"), TOWNS);
+    }
+
+    private static MemoryFile packed(List<Town> rows, String compression) throws IOException {
+        return MemoryFile.of(Csv.rows("out").compressed(compression), Town.class, rows);
+    }
+
+    @Test
+    void noTextForSpreadsheetsBeginsAFormula() throws IOException {
+        record Cell(@Column("@text") String text, int number) {}
+        List<Cell> cells = List.of("=A1", "+49 30", "-", "@x", "\t=1", " =1", "a;=1", "a-b").stream()
+                .map(text -> new Cell(text, -1))
+                .toList();
+        assertEquals(
+                """
+                "'@text",number
+                "'=A1",-1
+                "'+49 30",-1
+                "'-",-1
+                "'@x",-1
+                "'\t=1",-1
+                "' =1",-1
+                "a;=1",-1
+                a-b,-1
+                """,
+                new String(MemoryFile.of(Csv.rows("out", DEFAULT.forSpreadsheets()), Cell.class, cells).bytes, UTF_8));
+        assertFalse(new String(MemoryFile.of(Csv.rows("out"), Cell.class, cells).bytes, UTF_8).contains("'"));
+    }
+
+    @Test
+    void anOutputHasTheDialectThatItIsGiven() throws IOException {
+        CsvOptions excel = DEFAULT.withDelimiter(';').withDecimalMark(',').withCharset(WINDOWS);
+        List<Price> prices = List.of(new Price("é.", new BigDecimal("1.50")));
+        assertEquals(
+                "item;euros\né.;1,50\n",
+                new String(MemoryFile.of(Csv.rows("out", excel), Price.class, prices).bytes, WINDOWS));
+        for (CsvOptions unable : List.of(excel, DEFAULT.withoutQuotes())) {
+            String message = assertThrows(
+                            IllegalArgumentException.class,
+                            () -> MemoryFile.of(Csv.rows("out", unable), Town.class, List.of(new Town(1, "Łódź, PL"))))
+                    .getMessage();
+            assertTrue(message.contains("in column name"), message);
+        }
+    }
+
+    @Test
+    void aPreviewNeedsNoRecord() throws IOException {
+        CsvPreview report =
+                preview(saved("Prices;;\n\nitem;euros;2024\nthé;1,5;\n\"a\nb\";2,5;3\nshort\n", WINDOWS), "");
+        assertEquals("semicolons, Windows-1252, header in line 3, fields of several lines", report.dialect());
+        assertEquals(List.of("item", "euros", "2024"), report.names());
+        assertEquals(List.of(Arrays.asList("thé", "1,5", null), List.of("a\nb", "2,5", "3")), report.rows());
+        assertEquals(1, report.badRows());
+        assertEquals("", report.options());
+
+        CsvPreview bare = preview(MemoryFile.text("Log\n1\ta\t?\n2\tb\tc\n"), "null=?");
+        assertEquals(List.of("column1", "column2", "column3"), bare.names());
+        assertEquals(Arrays.asList("1", "a", null), bare.rows().get(0));
+        assertEquals("CsvOptions.DEFAULT.withoutHeader().withNullTexts(\"?\").withSkippedLines(1)", bare.options());
+    }
+
+    private static CsvPreview preview(MemoryFile file, String setting) throws IOException {
+        return CsvPreview.of(file, file.slice(0, file.bytes.length), setting, 10);
+    }
+
+    private static MemoryFile saved(String text, Charset charset) {
+        return new MemoryFile("a.csv", text.getBytes(charset));
+    }
+
+    private static Input<Long, Town> towns(CsvOptions options) {
+        return Csv.rows("in", Town.class, options);
+    }
+
+    private static <R> Input<Long, R> configured(Input<Long, R> input, String setting) {
+        return Configurable.apply(input, Map.of("rondo.csv", setting));
+    }
+
+    private static <R> void assertRead(List<R> expected, MemoryFile file, Input<Long, R> input) throws IOException {
+        for (int size : new int[] {file.bytes.length, 7, 1}) {
+            assertEquals(expected, file.rows(input.format(), size), size + " of " + new String(file.bytes, UTF_8));
+        }
+    }
+
+    private static void assertRefused(MemoryFile file, Input<Long, ?> input, String... parts) {
+        for (int size : new int[] {file.bytes.length, 3}) {
+            String message = assertThrows(UnreadableInput.class, () -> file.rows(input.format(), size))
+                    .getMessage();
+            assertTrue(Arrays.stream(parts).allMatch(message::contains), message);
+        }
+    }
+}
