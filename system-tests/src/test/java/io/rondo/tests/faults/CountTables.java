@@ -1,6 +1,6 @@
 package io.rondo.tests.faults;
 
-import io.rondo.tests.jdbc.Postgres;
+import io.rondo.testing.postgres.Postgres;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

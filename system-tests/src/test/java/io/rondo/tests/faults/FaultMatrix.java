@@ -1,9 +1,9 @@
 package io.rondo.tests.faults;
 
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.faults.FaultCase.Outputs;
 import io.rondo.tests.faults.FaultRun.Result;
-import io.rondo.tests.jdbc.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

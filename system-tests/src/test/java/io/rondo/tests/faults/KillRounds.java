@@ -2,7 +2,7 @@ package io.rondo.tests.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rondo.tests.jdbc.Postgres;
+import io.rondo.testing.postgres.Postgres;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

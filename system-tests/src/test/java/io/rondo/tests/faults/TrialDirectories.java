@@ -1,7 +1,7 @@
 package io.rondo.tests.faults;
 
 import io.rondo.dfs.client.FileStore;
-import io.rondo.tests.jdbc.Postgres;
+import io.rondo.testing.postgres.Postgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -24,6 +24,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.postgres.Postgres;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.client.Job;
 import io.rondo.client.Rondo;
 import io.rondo.minicluster.junit.MiniClusterTest;
+import io.rondo.testing.postgres.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

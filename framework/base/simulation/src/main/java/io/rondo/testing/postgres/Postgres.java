@@ -1,4 +1,4 @@
-package io.rondo.tests.jdbc;
+package io.rondo.testing.postgres;
 
 import io.rondo.base.disk.Disk;
 import java.io.IOException;
