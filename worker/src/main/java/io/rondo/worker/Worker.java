@@ -29,6 +29,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.commit.OutputActionRunner;
+import io.rondo.worker.commit.StepSupervisor;
 import io.rondo.worker.host.ChildJvmTaskRunner;
 import io.rondo.worker.host.InProcessTaskRunner;
 import io.rondo.worker.host.TaskRunner;
@@ -107,6 +108,7 @@ public final class Worker implements AutoCloseable {
             List<Address> masters,
             FileStore store,
             Storages storages,
+            StepSupervisor supervisor,
             ScratchDirectory scratch) {
         this.settings = settings;
         this.scratch = scratch;
@@ -114,7 +116,7 @@ public final class Worker implements AutoCloseable {
         this.slots = new TaskSlots(settings.slots(), threads);
         this.master = new JobMasterClient(masters, rpc);
         this.outputActions = new OutputActionRunner(
-                master, store, storages, settings.taskUsers().isPresent());
+                master, store, storages, settings.taskUsers().isPresent(), supervisor);
         this.migrator = new OutputMigrator(bulk, mapOutputs, settings.scratch());
         BulkServer server = closer.add(bulk.serve(settings.bulkBind(), mapOutputs));
         this.bulkAddress = server.address().toString();
@@ -166,9 +168,21 @@ public final class Worker implements AutoCloseable {
             List<Address> masters,
             FileStore store,
             Storages storages) {
+        return start(settings, rpc, bulk, masters, store, storages, StepSupervisor.NONE);
+    }
+
+    /** Starts a worker whose steps of outputs are supervised. */
+    public static Worker start(
+            WorkerSettings settings,
+            RpcNetwork rpc,
+            BulkNetwork bulk,
+            List<Address> masters,
+            FileStore store,
+            Storages storages,
+            StepSupervisor supervisor) {
         ScratchDirectory scratch = ScratchDirectory.take(settings.scratch(), settings.taskUsers());
         try {
-            return new Worker(settings.in(scratch.jobs()), rpc, bulk, masters, store, storages, scratch);
+            return new Worker(settings.in(scratch.jobs()), rpc, bulk, masters, store, storages, supervisor, scratch);
         } catch (RuntimeException e) {
             scratch.close();
             throw e;
@@ -313,8 +327,7 @@ public final class Worker implements AutoCloseable {
             awaitCleaning(attempt.id().job());
             JobSubmission submission = jobs.get(attempt.id().job(), this::describe);
             return assignment instanceof Assignment.RunOutput work
-                            && !submission.outputs().get(work.output()).isSink()
-                    ? outputActions.run(work, submission)
+                    ? outputActions.run(work, submission, step -> runner.run(step, submission, attempt, log))
                     : runner.run(assignment, submission, attempt, log);
         } catch (RondoException e) {
             return new Report.Failed(attempt.id(), e.kind(), e.code(), e.getMessage(), "", "");

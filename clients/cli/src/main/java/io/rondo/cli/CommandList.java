@@ -30,6 +30,7 @@ final class CommandList {
     private static final List<Entry> ALL = List.of(
             parsed("submit", "runs a job from a source file, a directory or a jar", SubmitCommand::new),
             foreign("new-job", "makes a Maven project for a job, with tests", "--update"),
+            parsed("recover", "finishes or undoes a run that died without a cluster", RecoverCommand::new),
             parsed("jobs", "lists, shows and kills jobs; manages workers and queues", JobsCommand::new),
             foreign("fs", "reads and writes files of the store, with Hadoop's shell", FILE_SYSTEM_FLAGS),
             parsed("ring", "shows the storage nodes and maintains the store", RingCommand::new),

@@ -342,7 +342,7 @@ public final class SubmitCommand extends Command {
         return new Arguments(classPath, words.get(1), words.subList(2, words.size()));
     }
 
-    private static List<Path> paths(CommandLine line, String option) {
+    static List<Path> paths(CommandLine line, String option) {
         List<Path> paths = new ArrayList<>();
         String value = line.getOptionValue(option, "");
         for (String path : value.split(",")) {

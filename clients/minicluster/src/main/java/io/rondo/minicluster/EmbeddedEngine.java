@@ -7,6 +7,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.time.Clock;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.LocalDirectory;
@@ -18,6 +19,9 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.plan.storage.Storage;
+import io.rondo.worker.run.EmbeddedRuns;
+import io.rondo.worker.run.RunSites;
+import io.rondo.worker.run.RunStart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +43,7 @@ public final class EmbeddedEngine implements Engine {
 
     private final Settings settings;
     private final Closer parts = new Closer();
+    private final EmbeddedRuns runs = new EmbeddedRuns();
     private final CompletableFuture<MiniCluster> starting;
     private final PathResolution paths = new PathResolution(true);
     private final Storage localFiles = new LocalStorage();
@@ -76,7 +81,7 @@ public final class EmbeddedEngine implements Engine {
     private MiniCluster startCluster() {
         Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
         MiniClusterSettings shape = new MiniClusterSettings(data, true, 1, 1, 1, settings);
-        return parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), true));
+        return parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), true, runs));
     }
 
     private MiniCluster cluster() {
@@ -121,15 +126,19 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
+        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM));
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)
-                .prepare(request.without(SettingKey.QUEUE)); // it has no named queues
+                .prepare(request.without(SettingKey.QUEUE), start); // it has no named queues
         return new PreparedJob(
-                submission.outputs(), () -> outcomes.begin(cluster().jobs().submit(submission, SUBMIT_TIMEOUT)));
+                submission.outputs(),
+                () -> outcomes.begin(
+                        runs.start(start, submission, () -> cluster().jobs().submit(submission, SUBMIT_TIMEOUT))));
     }
 
     @Override
     public JobStatus watch(String job, long known, long millis) {
-        JobStatus status = outcomes.of(job).orElseGet(() -> cluster().jobs().watch(job, known, millis));
+        JobStatus status = outcomes.of(job)
+                .orElseGet(() -> runs.status(job, () -> cluster().jobs().watch(job, known, millis)));
         if (status.state().isFinal()) {
             outcomes.end(job, status);
         }
@@ -138,7 +147,7 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public void kill(String job, String reason) {
-        if (outcomes.of(job).isEmpty()) {
+        if (outcomes.of(job).isEmpty() && !runs.hasEnded(job)) {
             cluster().jobs().kill(job, reason);
         }
     }

@@ -44,6 +44,7 @@ import io.rondo.jobmaster.server.JobMaster;
 import io.rondo.jobmaster.server.JobMasterSettings;
 import io.rondo.worker.Worker;
 import io.rondo.worker.WorkerSettings;
+import io.rondo.worker.commit.StepSupervisor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,6 +82,7 @@ public final class MiniCluster implements AutoCloseable {
     private final Map<Integer, Worker> workers = new TreeMap<>();
 
     private final List<JobMaster> masters = new ArrayList<>();
+    private final StepSupervisor supervisor;
     private final RondoFileStore store;
     private final Storages storages;
     private final JobClient jobs;
@@ -93,7 +95,13 @@ public final class MiniCluster implements AutoCloseable {
      * @param embedded whether the cluster serves one client and ends with it. Nobody could read its data or its attempts'
      *     logs later, so it syncs nothing, and tasks just print.
      */
-    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean embedded) {
+    MiniCluster(
+            MiniClusterSettings shape,
+            DataDirectory data,
+            Networks networks,
+            boolean embedded,
+            StepSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.embedded = embedded;
         this.shape = shape;
         closer.add(data);
@@ -133,6 +141,10 @@ public final class MiniCluster implements AutoCloseable {
             close(); // stops the daemons that were already started
             throw e;
         }
+    }
+
+    MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean embedded) {
+        this(shape, data, networks, embedded, StepSupervisor.NONE);
     }
 
     /** Starts a cluster whose only open port is ZooKeeper's. */
@@ -391,7 +403,8 @@ public final class MiniCluster implements AutoCloseable {
                 networks.bulk(PeerRole.WORKER),
                 masterAddresses(),
                 store,
-                storages));
+                storages,
+                supervisor));
         workers.put(number, worker);
     }
 

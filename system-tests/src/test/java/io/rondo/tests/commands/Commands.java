@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs the commands of {@code bin/} with {@code --json}: the class that a script starts, in this process. */
-final class Commands {
+public final class Commands {
     private static final Path BIN = Path.of("..", "bin");
     private static final Pattern MAIN = Pattern.compile("(?m)^run (\\S+)");
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -39,7 +39,7 @@ final class Commands {
     }
 
     /** Requires the exit code, and one line with a JSON object as all of standard output. */
-    static JsonNode run(int exit, String line) throws Exception {
+    public static JsonNode run(int exit, String line) throws Exception {
         String[] words = line.split(" +");
         String name = words[0];
         words[0] = "--json";

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
  * .NAME.rondo-old-ID/       the replaced output, with --overwrite, until the end
+ * .NAME.rondo-run-…/        the record and decision of a run without a cluster, beside its first output
  * </pre>
  *
  * ID is the submission's, which its client made unique. A job's number is not enough: two clusters, or two embedded
@@ -60,12 +61,13 @@ public final class ForeignOutput {
 
     private static final String OWNER = "owner";
     /** Bytes to read of a file to find its owner. */
-    private static final int START = 400;
+    private static final int START = 16 << 10;
 
     private final OutputStorage storage;
     private final String destination;
     private final Owner owner;
     private final boolean overwrite;
+    private final String sibling;
     private final String reserved;
     private final String claim;
     /** An escaped byte in a URI. */
@@ -81,15 +83,26 @@ public final class ForeignOutput {
      *
      * @param submission unique among the jobs of all clusters
      * @param job the job's id in its cluster, for messages
+     * @param run the URI at which a run without a cluster keeps its decision; else empty
      */
-    public record Owner(String submission, String job) {
+    public record Owner(String submission, String job, String run) {
+        /** A job whose cluster keeps its decision. */
+        public Owner(String submission, String job) {
+            this(submission, job, "");
+        }
+
         static Owner parse(String text) {
-            int space = text.indexOf(' ');
-            return space < 0 ? new Owner(text, "?") : new Owner(text.substring(0, space), text.substring(space + 1));
+            int line = text.indexOf('\n');
+            String names = line < 0 ? text : text.substring(0, line);
+            String run = line < 0 ? "" : text.substring(line + 1);
+            int space = names.indexOf(' ');
+            return space < 0
+                    ? new Owner(names, "?", run)
+                    : new Owner(names.substring(0, space), names.substring(space + 1), run);
         }
 
         String text() {
-            return submission + " " + job;
+            return submission + " " + job + (run.isEmpty() ? "" : "\n" + run);
         }
     }
 
@@ -100,8 +113,8 @@ public final class ForeignOutput {
         this.owner = owner;
         this.overwrite = target.overwrite();
         int slash = this.destination.lastIndexOf('/');
-        String sibling = this.destination.substring(0, slash + 1) + "."
-                + shortened(this.destination.substring(slash + 1)) + ".rondo-";
+        this.sibling = this.destination.substring(0, slash + 1) + "." + shortened(this.destination.substring(slash + 1))
+                + ".rondo-";
         this.reserved = sibling + "reserved";
         this.claim = sibling + "claim-" + owner.submission();
         this.hidden = sibling + owner.submission();
@@ -119,6 +132,11 @@ public final class ForeignOutput {
         return bytes.length <= MAX_NAME
                 ? name
                 : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** How the URIs of all hidden directories beside the destination begin. */
+    public String hiddenPrefix() {
+        return sibling;
     }
 
     /** The URI of an attempt's private file with this name. */
@@ -140,10 +158,7 @@ public final class ForeignOutput {
      * has reserved.
      */
     public void reserve() throws IOException {
-        String parent = destination.substring(0, destination.lastIndexOf('/'));
-        if (!ROOT.matcher(parent).matches()) {
-            makeBeside(parent);
-        }
+        makeParent();
         takeReservation();
         FaultPoint.OUTPUT_RESERVED.reached();
         Optional<Entry> present = storage.stat(destination);
@@ -174,8 +189,15 @@ public final class ForeignOutput {
         return overwrite && present.directory() && !storage.scheme().equals("hdfs");
     }
 
+    public void makeParent() throws IOException {
+        String parent = destination.substring(0, destination.lastIndexOf('/'));
+        if (!ROOT.matcher(parent).matches()) {
+            makeBeside(parent);
+        }
+    }
+
     /** Makes a directory above or beside the destination, and refuses a place where no retry could make one. */
-    private void makeBeside(String directory) throws IOException {
+    public void makeBeside(String directory) throws IOException {
         try {
             storage.makeDirectories(directory);
         } catch (FileSystemException e) {
@@ -227,15 +249,23 @@ public final class ForeignOutput {
                     "The output " + destination + " is being written by "
                             + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
                                     .orElse("another job")
-                            + ". If no such job runs any more, remove " + reserved + ".");
+                            + ". " + advice(holder));
         }
+    }
+
+    private String advice(Optional<Owner> holder) {
+        return holder.isEmpty() || holder.get().run().isEmpty()
+                ? "If no such job runs any more, remove " + reserved + "."
+                : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
+                        + " cleans up after it, on HDFS after two minutes.";
     }
 
     private boolean isOurs(Optional<Owner> holder) {
         return holder.isPresent() && holder.get().submission().equals(owner.submission());
     }
 
-    private Optional<Owner> holder() throws IOException {
+    /** The job that has reserved the destination. */
+    public Optional<Owner> holder() throws IOException {
         Optional<Entry> entry = storage.stat(reserved + "/" + OWNER);
         if (entry.isEmpty()) {
             return Optional.empty();

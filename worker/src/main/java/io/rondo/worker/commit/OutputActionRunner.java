@@ -17,8 +17,9 @@ import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/** Runs the steps that the master has chosen for foreign outputs. No user code takes part. */
+/** Runs the steps that the master has chosen for foreign outputs, and passes on those of sinks, which are user code. */
 public final class OutputActionRunner {
 
     private final JobMasterClient master;
@@ -26,43 +27,74 @@ public final class OutputActionRunner {
     private final Storages storages;
 
     private final boolean isolating;
+    private final StepSupervisor supervisor;
 
     /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
-    public OutputActionRunner(JobMasterClient master, FileStore store, Storages storages, boolean isolating) {
+    public OutputActionRunner(
+            JobMasterClient master, FileStore store, Storages storages, boolean isolating, StepSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.isolating = isolating;
         this.master = master;
         this.store = store;
         this.storages = storages;
     }
 
-    /** Runs one step and returns its outcome as a report; never throws. */
-    public Report run(RunOutput work, JobSubmission submission) {
+    /**
+     * Runs one step and returns its outcome as a report; never throws.
+     *
+     * @param sinks runs a step of a sink where the job's tasks run
+     */
+    public Report run(RunOutput work, JobSubmission submission, Function<RunOutput, Report> sinks) {
         OutputTarget target = submission.outputs().get(work.output());
+        StepSupervisor.Steps steps = new StepSupervisor.Steps() {
+            @Override
+            public Report take(RunOutput step) {
+                return target.isSink()
+                        ? sinks.apply(step)
+                        : reported(step, target, () -> ofDirectory(step, target, submission));
+            }
+
+            @Override
+            public Map<String, Long> counters() {
+                return ChosenManifests.counters(master, work.attempt().job());
+            }
+        };
+        return reported(work, target, () -> supervisor.supervise(work, submission, steps));
+    }
+
+    private interface Step {
+        Report take() throws IOException;
+    }
+
+    private Report ofDirectory(RunOutput work, OutputTarget target, JobSubmission submission) throws IOException {
+        if (isolating && storages.output(target.uri()).scheme().equals("file")) {
+            return work.action() == OutputAction.CLEAN
+                    ? new Report.OutputDone(work.attempt(), "")
+                    : failed(
+                            work,
+                            target,
+                            ErrorKind.USER,
+                            "output-unusable",
+                            "Jobs of this cluster run as changing system users, who cannot own files "
+                                    + "on a shared disk. Write to rondo: or hdfs:, and copy the result with "
+                                    + "bin/fs -get.");
+        }
+        ForeignOutput output = new ForeignOutput(
+                storages.output(target.uri()),
+                target,
+                new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
+        switch (work.action()) {
+            case RESERVE -> output.reserve();
+            case PREPARE -> prepare(output, work);
+            case PUBLISH -> output.publish();
+            case CLEAN -> output.clean();
+        }
+        return new Report.OutputDone(work.attempt(), "");
+    }
+
+    private static Report reported(RunOutput work, OutputTarget target, Step step) {
         try {
-            if (isolating && storages.output(target.uri()).scheme().equals("file")) {
-                return work.action() == OutputAction.CLEAN
-                        ? new Report.OutputDone(work.attempt(), "")
-                        : failed(
-                                work,
-                                target,
-                                ErrorKind.USER,
-                                "output-unusable",
-                                "Jobs of this cluster run as changing system users, who cannot own files "
-                                        + "on a shared disk. Write to rondo: or hdfs:, and copy the result with "
-                                        + "bin/fs -get.");
-            }
-            ForeignOutput output = new ForeignOutput(
-                    storages.output(target.uri()),
-                    target,
-                    new ForeignOutput.Owner(
-                            submission.submission(), work.attempt().job()));
-            switch (work.action()) {
-                case RESERVE -> output.reserve();
-                case PREPARE -> prepare(output, work);
-                case PUBLISH -> output.publish();
-                case CLEAN -> output.clean();
-            }
-            return new Report.OutputDone(work.attempt(), "");
+            return step.take();
         } catch (RondoException e) {
             return failed(work, target, e.kind(), e.code(), e.getMessage());
         } catch (AccessDeniedException e) {

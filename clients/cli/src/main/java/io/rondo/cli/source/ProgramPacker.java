@@ -64,8 +64,7 @@ public final class ProgramPacker implements AutoCloseable {
                 return new Packed(classPath, main == null ? points.only() : main, words);
             }
         } catch (IOException e) {
-            throw new RondoException(
-                    ErrorKind.USER, "file-unreadable", "No jar can be made of " + program + ": " + e, e);
+            throw unreadable(program, e);
         }
     }
 
@@ -86,6 +85,21 @@ public final class ProgramPacker implements AutoCloseable {
                             + ". Leave META-INF/*.SF, *.RSA, *.DSA and *.EC out of it.",
                     e);
         }
+    }
+
+    /** Only the jar, for a caller that knows the program's class. */
+    public synchronized Path jar(Path program, List<Path> libraries) {
+        try {
+            Path jar = scratch().resolve("program.jar");
+            ReproducibleJar.write(entries(program, libraries), jar);
+            return jar;
+        } catch (IOException e) {
+            throw unreadable(program, e);
+        }
+    }
+
+    private static RondoException unreadable(Path program, IOException e) {
+        return new RondoException(ErrorKind.USER, "file-unreadable", "No jar can be made of " + program + ": " + e, e);
     }
 
     private SortedMap<String, Path> entries(Path program, List<Path> libraries) throws IOException {

@@ -87,9 +87,14 @@ public final class JobPlanner {
      * @param writable throws if the user may not write an output
      */
     public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable) {
+        return plan(request, writable, PlanningListener.NONE);
+    }
+
+    /** Plans a job as above, and tells the listener. */
+    public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
-        List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable);
+        List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable, listener);
         List<InputSplit> splits = new InputSplitter(storages, request.splitBytes()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
         OutputLocations.requireOtherThanInputs(
@@ -102,7 +107,9 @@ public final class JobPlanner {
                         .flatMap(path -> GlobPattern.alternatives(path).stream())
                         .map(paths::uri)
                         .toList());
-        return planned(plan, splits, outputs, request);
+        PlannedJob job = planned(plan, splits, outputs, request);
+        listener.planned(job);
+        return job;
     }
 
     /** The stages that {@link #plan} would make. It does not look at the outputs. */
@@ -262,13 +269,15 @@ public final class JobPlanner {
                 ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
     }
 
-    private List<PlannedOutput> outputs(JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable) {
-        OutputLocations.requireSeparate(
-                plan.outputPaths().stream().map(paths::uri).toList());
+    private List<PlannedOutput> outputs(
+            JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable, PlanningListener listener) {
+        List<String> directories = plan.outputPaths().stream().map(paths::uri).toList();
+        OutputLocations.requireSeparate(directories);
+        boolean mayExist = listener.defined(plan, directories) || overwrite;
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files -> directory(output.name(), files.path(), overwrite))
+                    .map(files -> directory(output.name(), files.path(), overwrite, mayExist))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
@@ -277,11 +286,11 @@ public final class JobPlanner {
         return targets;
     }
 
-    private PlannedOutput directory(String name, String path, boolean overwrite) {
+    private PlannedOutput directory(String name, String path, boolean overwrite, boolean mayExist) {
         String uri = paths.uri(path);
         Storage storage = storages.apply(uri);
         try {
-            if (checksOutputs && !overwrite && storage.stat(uri).isPresent()) {
+            if (checksOutputs && !mayExist && storage.stat(uri).isPresent()) {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"

@@ -54,6 +54,21 @@ public final class Participant {
         return List.copyOf(outputs);
     }
 
+    /** The names of its sinks. */
+    public String name() {
+        return sinks.stream().map(Sink::name).collect(Collectors.joining(" and "));
+    }
+
+    /**
+     * Tells more sinks apart than {@link #name}, which leaves out the parameters of a database's URL, such as its schema.
+     * It is equal in all processes, and may hold secrets.
+     */
+    public String identity() {
+        Sink<?, ?> first = sinks.get(0);
+        String group = first instanceof JointSink<?, ?> joint && joint.group() instanceof String text ? text : "";
+        return first.getClass().getName() + "\n" + name() + "\n" + group;
+    }
+
     public void reserve(long call) {
         run(call, Committer::reserve);
     }
@@ -81,7 +96,7 @@ public final class Participant {
         try (Committer committer = committer(call)) {
             step.run(committer);
         } catch (Exception e) {
-            throw new ConnectorFailure(sinks.stream().map(Sink::name).collect(Collectors.joining(" and ")), e);
+            throw new ConnectorFailure(name(), e);
         }
     }
 

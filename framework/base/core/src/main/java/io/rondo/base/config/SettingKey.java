@@ -190,6 +190,11 @@ public enum SettingKey {
             "0",
             SettingRule.SIZE,
             "Heap of a job's task process on a cluster; 0 means the worker's memory."),
+    RUN_DIRECTORY(
+            "rondo.run-directory",
+            "",
+            SettingRule.TEXT,
+            "Where a job without a cluster keeps its decision if it writes only to sinks; empty for ~/.rondo/runs."),
     LOG_LEVEL(
             "rondo.log-level",
             "info",

@@ -43,6 +43,7 @@ public final class Settings {
             SettingKey.CLUSTER,
             SettingKey.LOG_LEVEL,
             SettingKey.REPLICATION,
+            SettingKey.RUN_DIRECTORY,
             SettingKey.SECRETS,
             SettingKey.SLOTS,
             SettingKey.WRITE_QUORUM);

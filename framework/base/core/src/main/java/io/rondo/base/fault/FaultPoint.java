@@ -52,6 +52,18 @@ public enum FaultPoint {
     SINK_CLEANING,
     SINK_CLEANED,
 
+    // A run without a cluster, or its recovery
+    /** The run holds its place, which is empty. */
+    RUN_PLACED,
+    /** The record is durable; nothing is reserved. */
+    RUN_RECORDED,
+    /** All outputs are prepared; the decision is not written. */
+    RUN_DECIDING,
+    /** The decision is durable; nothing has followed from it. */
+    RUN_DECIDED,
+    /** All outputs are cleaned; the run's place remains. */
+    RUN_ENDING,
+
     // The outputs in Rondo's store, on the master
     STORE_RESERVING,
     STORE_RESERVED,

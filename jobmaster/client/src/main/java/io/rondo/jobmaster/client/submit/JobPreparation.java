@@ -13,6 +13,7 @@ import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.PlannedOutput;
+import io.rondo.engine.planner.PlanningListener;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -48,18 +49,24 @@ public final class JobPreparation {
 
     /** Throws USER errors that say what to correct. In that case nothing is left in the store. */
     public JobSubmission prepare(JobRequest request) {
+        return prepare(request, PlanningListener.NONE);
+    }
+
+    /** Prepares a job as above, and tells the listener. */
+    public JobSubmission prepare(JobRequest request, PlanningListener listener) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader()); // user code may load classes with it, as in a task
         try {
-            return prepared(request);
+            return prepared(request, listener);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private JobSubmission prepared(JobRequest request) {
-        PlannedJob job = new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)));
+    private JobSubmission prepared(JobRequest request, PlanningListener listener) {
+        PlannedJob job =
+                new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)), listener);
         JobSubmission submission = submission(request, job, new Artifacts(store.get(), paths.local()));
         write(
                 submission.jobFile(),

@@ -1,0 +1,161 @@
+package io.rondo.cli;
+
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.time.Clock;
+import io.rondo.cli.source.ProgramPacker;
+import io.rondo.client.engine.LocalDirectory;
+import io.rondo.command.Command;
+import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.worker.run.Recovered;
+import io.rondo.worker.run.Recovery;
+import io.rondo.worker.run.RunRecord;
+import io.rondo.worker.run.RunSites;
+import io.rondo.worker.run.Sinks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code bin/recover}: does what the next run would do first, and starts no job. */
+final class RecoverCommand extends Command {
+    private static final String PROGRAM = "program";
+
+    RecoverCommand() {
+        super(
+                "recover",
+                "PATH [ARGS]",
+                "Finishes a run that died without a cluster if it had committed, and otherwise undoes it. PATH is one"
+                        + " of its outputs, or a directory with the hidden records of runs, such as ~/.rondo/runs."
+                        + " A living run is left alone.");
+    }
+
+    public static void main(String[] args) {
+        new RecoverCommand().start(args);
+    }
+
+    @Override
+    protected Options options() {
+        return new Options()
+                .addOption(option(
+                        PROGRAM,
+                        "JAR",
+                        "for a run with sinks whose jars are gone, or whose arguments held a password: its jar,"
+                                + " source file or directory; ARGS are then its arguments"))
+                .addOption(option("libjars", "JARS", "with --program: the jars that it needs, separated by commas"));
+    }
+
+    /** The words after PATH are the program's. */
+    @Override
+    protected boolean stopAtFirstArgument() {
+        return true;
+    }
+
+    @Override
+    protected ExitCode run(CommandLine line) {
+        List<String> words = line.getArgList();
+        if (words.isEmpty()) {
+            throw new UsageException("Name an output of the run.", null);
+        }
+        if (!line.hasOption(PROGRAM) && (words.size() > 1 || line.hasOption("libjars"))) {
+            throw new UsageException(
+                    "Name one path, after the options. Further arguments and --libjars need --program.", null);
+        }
+        String uri = new PathResolution(true).uri(words.get(0));
+        if (StoreUri.isInStore(uri)) {
+            throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
+        }
+        RunSites sites = new RunSites(Storages.withoutStore()::of, Settings.of(Map.of()), Clock.SYSTEM);
+        Recovery recovery = new Recovery(sites, recovered -> {
+            if (!line.hasOption("json")) {
+                print(recovered.text());
+            }
+        });
+        try (ProgramPacker packer = new ProgramPacker(true)) {
+            List<Path> jars = line.hasOption(PROGRAM) ? jars(line, packer) : List.of();
+            List<Recovered> all = recovery.at(
+                    uri,
+                    run -> jars.isEmpty()
+                            ? recordedSinks(run)
+                            : Sinks.load(jars, run.program().programClass(), words.subList(1, words.size())));
+            return print(Printout.checked(
+                    all.stream().allMatch(recovered -> recovered.leftovers().isEmpty()),
+                    all.isEmpty() ? "There is no run to recover at " + words.get(0) + "." : "",
+                    new JsonObject()
+                            .with(
+                                    "runs",
+                                    all.stream().map(RecoverCommand::document).toList())));
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "output-unusable", "The output " + words.get(0) + " cannot be searched: " + e, e);
+        }
+    }
+
+    private static List<Path> jars(CommandLine line, ProgramPacker packer) {
+        Path program = Path.of(line.getOptionValue(PROGRAM));
+        List<Path> libraries = SubmitCommand.paths(line, "libjars");
+        List<Path> jars = new ArrayList<>();
+        jars.add(ProgramPacker.accepts(program) ? packer.jar(program, libraries) : packer.loadable(program));
+        jars.addAll(libraries);
+        return jars;
+    }
+
+    /** A record names code to run, so it is followed only if this user has written it. */
+    private static Sinks recordedSinks(RunRecord run) {
+        List<Path> jars = Sinks.jarsOf(run.program());
+        String obstacle;
+        if (run.argumentsWithheld()) {
+            obstacle = "its arguments are not recorded, since they may hold a password";
+        } else if (!run.place().startsWith("file:") || !isOwn(LocalStorage.path(run.place()))) {
+            obstacle = "its record may be another user's";
+        } else if (!jars.stream().allMatch(Files::exists)) {
+            obstacle = "its jars are gone";
+        } else {
+            return Sinks.load(jars, run.program().programClass(), run.program().arguments());
+        }
+        throw RondoException.user(
+                "program-missing",
+                obstacle + ": submit the job again, or use bin/rondo recover --program JAR --libjars JARS PATH ARGS");
+    }
+
+    /** The owner of a new directory is this user, also in a container that has no name for it. */
+    private static boolean isOwn(Path place) {
+        try (LocalDirectory own = LocalDirectory.make();
+                Stream<Path> files = Files.walk(place)) {
+            UserPrincipal user = Files.getOwner(own.path());
+            for (Path file : files.toList()) {
+                if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(user)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static JsonObject document(Recovered recovered) {
+        RunRecord run = recovered.run();
+        return new JsonObject()
+                .with("state", recovered.outcome().name())
+                .with("name", run.name())
+                .with("submission", run.submission())
+                .with("outputs", run.outputs().stream().map(OutputTarget::place).toList())
+                .with("leftovers", recovered.leftovers());
+    }
+}

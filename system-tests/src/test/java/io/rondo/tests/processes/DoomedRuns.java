@@ -1,0 +1,108 @@
+package io.rondo.tests.processes;
+
+import io.rondo.api.Args;
+import io.rondo.api.Counter;
+import io.rondo.api.Dataset;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
+import io.rondo.client.Rondo;
+import io.rondo.jdbc.Jdbc;
+import io.rondo.testing.fault.Faults;
+import io.rondo.testing.postgres.Postgres;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * A process that runs jobs without a cluster until it is killed. It takes a directory, a database's URL, and a word
+ * {@code NAME:WHEN} for each job. If WHEN is a fault point, the job stops there for ever; if it is a number, the job goes
+ * on after so many points. Either way the process then prints a line.
+ */
+final class DoomedRuns {
+    static final int ROWS = 100;
+    static final String REACHED = "reached";
+
+    private DoomedRuns() {}
+
+    record Row(long id) {}
+
+    /** Writes the table NAME and, unless that begins with "table", two directories that are not siblings. */
+    static final class Job implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String directory = args.get(0) + "/" + args.get(2);
+            Counter seen = plan.counter("test", "rows");
+            Dataset<Long, Row> rows = plan.read(Range.of(ROWS, 1)).mapWithKey((id, nothing) -> {
+                seen.add(1);
+                return new Row(id);
+            });
+            if (!args.get(2).startsWith("table")) {
+                rows.write(Text.table(directory + "/one/a b")).write(Text.table(directory + "/two/b"));
+            }
+            rows.write(
+                    Jdbc.database(args.get(1)).password(() -> Postgres.PASSWORD).table(args.get(2), Row.class));
+        }
+    }
+
+    static Rondo engine(String directory) {
+        return Rondo.embedded(Map.of("rondo.run-directory", directory + "/runs"));
+    }
+
+    /** A job whose name begins with "overwrite" may replace its outputs. */
+    static JobResult run(Rondo rondo, String directory, String url, String name)
+            throws JobFailed, InterruptedException {
+        return (name.startsWith("overwrite") ? rondo.overwrite() : rondo).run(Job.class, directory, url, name);
+    }
+
+    public static void main(String[] args) {
+        for (int i = 2; i < args.length; i++) {
+            String[] job = args[i].split(":", 2);
+            Faults.under(listener(job[1]), () -> {
+                Thread thread = new Thread(() -> runToTheEnd(args[0], args[1], job[0]));
+                thread.start();
+                return thread;
+            });
+        }
+    }
+
+    private static void runToTheEnd(String directory, String url, String name) {
+        try (Rondo rondo = engine(directory)) {
+            run(rondo, directory, url, name);
+            System.out.println("ended");
+        } catch (JobFailed | InterruptedException | RuntimeException e) {
+            System.out.println(name + " has failed: " + e);
+        }
+    }
+
+    private static Consumer<FaultPoint> listener(String when) {
+        if (when.matches("\\d+")) {
+            AtomicInteger left = new AtomicInteger(Integer.parseInt(when));
+            return point -> {
+                if (isOfJob(point) && left.getAndDecrement() == 0) {
+                    System.out.println(REACHED);
+                }
+            };
+        }
+        AtomicBoolean stopped = new AtomicBoolean();
+        return point -> {
+            if (point == FaultPoint.valueOf(when) && !stopped.getAndSet(true)) {
+                System.out.println(REACHED);
+            }
+            if (stopped.get() && isOfJob(point)) {
+                new Semaphore(0).acquireUninterruptibly();
+            }
+        };
+    }
+
+    /** The others are those of the engine's own journal and store. */
+    static boolean isOfJob(FaultPoint point) {
+        return point.name().matches("(RUN|OUTPUT|SINK|ATTEMPT)_.*");
+    }
+}

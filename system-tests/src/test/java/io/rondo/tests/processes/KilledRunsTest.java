@@ -1,0 +1,289 @@
+package io.rondo.tests.processes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.disk.Disk;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
+import io.rondo.client.Rondo;
+import io.rondo.testing.fault.Faults;
+import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.commands.Commands;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills processes without a cluster with {@code kill -9} while they write two directories and a table, and runs their
+ * jobs again. {@code -Drondo.kills=N} sets the number of kills at random moments.
+ */
+@Tag("process")
+class KilledRunsTest {
+    private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
+    private static final int KILLS = Integer.getInteger("rondo.kills", 2);
+    private static final int MAX_DELAY_NANOS = 10_000_000;
+
+    private static Postgres server;
+    /** Has no password, which the job fetches. */
+    private static String url;
+
+    @TempDir
+    Path directory;
+
+    private Rondo rondo;
+    private Process doomed;
+
+    @BeforeAll
+    static void startServer() throws Exception {
+        server = new Postgres();
+        server.kill();
+        server.start(40);
+        url = server.address() + "?sslmode=disable&user=etl";
+    }
+
+    @AfterAll
+    static void stopServer() throws IOException {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    @BeforeEach
+    void startEngine() {
+        rondo = DoomedRuns.engine(directory.toString());
+    }
+
+    @AfterEach
+    void nothingIsLeft() throws Exception {
+        kill();
+        rondo.close();
+        assertEquals(List.of(), hidden(directory));
+        assertEquals(List.of(), Postgres.leftovers(server.url()));
+    }
+
+    @Test
+    void afterAKillAtEachStepTheNextRunLeavesEachOutputOnce() throws Exception {
+        List<String> jobs = new ArrayList<>();
+        for (FaultPoint point : FaultPoint.values()) {
+            if (DoomedRuns.isOfJob(point) && !point.name().matches("ATTEMPT_[BD].*|SINK_.*ING")) {
+                jobs.add("at_" + point + ":" + point);
+            }
+        }
+        jobs.addAll(List.of(
+                "overwrite_undone:SINK_PREPARED",
+                "overwrite_finished:OUTPUT_PUBLISHING",
+                "table_undone:SINK_PREPARED",
+                "table_finished:RUN_DECIDED",
+                "command_undone:RUN_DECIDING",
+                "command_finished:RUN_DECIDED"));
+        for (String job : jobs) {
+            String name = table(job.split(":", 2)[0]);
+            if (name.startsWith("overwrite")) {
+                run(name);
+                Postgres.sql(server.url(), "TRUNCATE " + name);
+            }
+        }
+        startUntilReached(jobs);
+
+        assertEquals(
+                "output-reserved",
+                assertThrows(JobFailed.class, () -> run("at_RUN_DECIDING")).code());
+        assertEquals("RUNNING", recover("command_finished"));
+        kill();
+        assertEquals("FINISHED", recover("command_finished"));
+        assertOnce("command_finished");
+        assertEquals("UNDONE", recover("command_undone"));
+        assertFalse(Files.exists(directory.resolve("command_undone/two/b")));
+        assertEquals(List.of(), hidden(directory.resolve("command_undone")));
+
+        startUntilReached(List.of( // these die again, in the recovery
+                "at_RUN_DECIDING:RUN_DECIDED",
+                "at_SINK_PREPARED:SINK_CLEANED",
+                "at_RUN_DECIDED:OUTPUT_PUBLISHED",
+                "table_finished:SINK_PUBLISHED",
+                "overwrite_finished:OUTPUT_CLEANED"));
+        kill();
+        for (String job : jobs) {
+            String name = job.split(":", 2)[0];
+            if (!name.equals("command_finished")) {
+                assertEquals(DoomedRuns.ROWS, run(name).counter("test", "rows"), name);
+                assertOnce(name);
+            }
+        }
+    }
+
+    @Test
+    void afterAKillAtARandomMomentTheNextRunLeavesEachOutputOnce() throws Exception {
+        AtomicInteger points = new AtomicInteger();
+        try (Rondo counted = Faults.under(
+                point -> points.addAndGet(DoomedRuns.isOfJob(point) ? 1 : 0),
+                () -> DoomedRuns.engine(directory.toString()))) {
+            DoomedRuns.run(counted, directory.toString(), url, table("rehearsal"));
+        }
+        Random random = new Random(SEED);
+        for (int i = 0; i < KILLS; i++) {
+            String name = table("random_" + i);
+            startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
+            LockSupport.parkNanos(random.nextInt(MAX_DELAY_NANOS));
+            kill();
+            String end = end(rondo, name);
+            assertTrue(end.matches("succeeded|output-exists"), end + ", seed " + SEED); // it may have ended in time
+            assertOnce(name);
+        }
+    }
+
+    @Test
+    void ofTwoRunsAtOnceOneWinsAndTheOtherIsTold() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try (Rondo other = DoomedRuns.engine(directory.toString())) {
+            for (int i = 0; i < 3; i++) {
+                String name = table("twice_" + i);
+                List<String> ends = new ArrayList<>();
+                for (Future<String> end :
+                        threads.invokeAll(List.<Callable<String>>of(() -> end(rondo, name), () -> end(other, name)))) {
+                    ends.add(end.get());
+                }
+                ends.sort(null);
+                assertTrue(String.join(" ", ends).matches("output-(reserved|exists) succeeded"), ends.toString());
+                assertOnce(name);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** A file system whose locks do not reach other machines looks like one on which the lock is gone. */
+    @Test
+    void aRunThatWasTakenForDeadCannotCommit() throws Exception {
+        String name = table("paused");
+        List<String> ends = new ArrayList<>();
+        try (Rondo paused = Faults.under(
+                point -> {
+                    if (point == FaultPoint.RUN_DECIDING) {
+                        ends.add(takeOver(name));
+                    }
+                },
+                () -> DoomedRuns.engine(directory.toString()))) {
+            assertEquals("run-taken-over", end(paused, name));
+        }
+        assertEquals(List.of("ended"), ends);
+        assertOnce(name);
+    }
+
+    private String takeOver(String name) {
+        try {
+            for (Path entry : hidden(directory)) {
+                Disk.deleteTree(entry.resolve("lock"));
+            }
+            try (BufferedReader lines = start(List.of(name + ":1000"))) {
+                return lines.readLine();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String table(String name) {
+        Postgres.sql(server.url(), "CREATE TABLE " + name + " (id bigint)");
+        return name;
+    }
+
+    private JobResult run(String name) throws JobFailed, InterruptedException {
+        return DoomedRuns.run(rondo, directory.toString(), url, name);
+    }
+
+    private String end(Rondo engine, String name) throws InterruptedException {
+        try {
+            DoomedRuns.run(engine, directory.toString(), url, name);
+            return "succeeded";
+        } catch (JobFailed e) {
+            return e.code();
+        }
+    }
+
+    private String recover(String name) throws Exception {
+        return Commands.run(0, "recover " + directory.resolve(name).resolve("two/b"))
+                .at("/runs/0/state")
+                .asText();
+    }
+
+    private BufferedReader start(List<String> jobs) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
+                "-cp",
+                System.getProperty("java.class.path"),
+                DoomedRuns.class.getName(),
+                directory.toString(),
+                url));
+        command.addAll(jobs);
+        doomed = new ProcessBuilder(command)
+                .redirectError(directory.resolve("log").toFile())
+                .start();
+        return doomed.inputReader(StandardCharsets.UTF_8);
+    }
+
+    private void startUntilReached(List<String> jobs) throws IOException {
+        BufferedReader lines = start(jobs);
+        for (int i = 0; i < jobs.size(); i++) {
+            assertEquals(DoomedRuns.REACHED, lines.readLine(), Files.readString(directory.resolve("log")));
+        }
+    }
+
+    private void kill() throws InterruptedException {
+        if (doomed != null) {
+            doomed.destroyForcibly().waitFor();
+        }
+    }
+
+    private static List<Path> hidden(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root, 3)) {
+            return files.filter(file -> file.getFileName().toString().matches("\\..*\\.rondo-.*"))
+                    .toList();
+        }
+    }
+
+    private void assertOnce(String name) throws IOException {
+        String which = name + ", seed " + SEED;
+        assertEquals(
+                List.of(DoomedRuns.ROWS + " " + DoomedRuns.ROWS),
+                Postgres.sql(server.url(), "SELECT count(*) || ' ' || count(DISTINCT id) FROM " + name),
+                which);
+        if (!name.startsWith("table")) {
+            Path a = directory.resolve(name).resolve("one/a b");
+            Path b = directory.resolve(name).resolve("two/b");
+            assertEquals(
+                    DoomedRuns.ROWS,
+                    Files.readAllLines(a.resolve("part-m-00000")).size(),
+                    which);
+            assertEquals(Files.readString(a.resolve("_SUCCESS")), Files.readString(b.resolve("_SUCCESS")), which);
+            assertEquals(List.of(), hidden(directory.resolve(name)), which);
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package io.rondo.worker.run;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.text.ShellWords;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.worker.commit.ForeignOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds dead runs, and finishes or undoes them. It takes a run's hold, proposes ABORT, and then takes the steps that the
+ * decision calls for. Each can be repeated, and the log goes last, so a recovery may die anywhere too. For one use.
+ */
+public final class Recovery {
+    private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+
+    private final RunSites sites;
+    private final Consumer<Recovered> listener;
+    private final Map<String, DirectoryPlace> found = new LinkedHashMap<>();
+    private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
+
+    /** @param listener hears of each run at once, since the recovery of a later one may throw */
+    public Recovery(RunSites sites, Consumer<Recovered> listener) {
+        this.sites = sites;
+        this.listener = listener;
+    }
+
+    /**
+     * Recovers the runs that are in the way of a job: those of its directories, and those nearby whose sinks it has. The
+     * latter may hold locks in a database, though the job writes to another directory each day.
+     */
+    List<Recovered> before(List<String> directories, Sinks sinks) {
+        List<RunRecord.SinkGroup> groups = List.copyOf(sinks.groups().values());
+        Predicate<DirectoryPlace> related = place -> !groups.isEmpty() && writesOnlyTo(groups, place);
+        for (String uri : directories) {
+            if (!StoreUri.isInStore(uri)) {
+                try {
+                    findOf(uri, related);
+                } catch (IOException e) {
+                    LOG.debug("{} cannot be searched, which its reservation will report: {}", uri, e.toString());
+                }
+            }
+        }
+        if (!groups.isEmpty()) {
+            try {
+                findIn(sites.runDirectory(), related);
+            } catch (IOException e) {
+                LOG.debug("the directory of runs cannot be searched: {}", e.toString());
+            }
+        }
+        return recoverAll(run -> sinks);
+    }
+
+    /**
+     * Recovers the runs of an output, and those that have their places in it.
+     *
+     * @param programs gives the sinks of a run, or throws why it cannot; they are closed after use
+     */
+    public List<Recovered> at(String uri, Function<RunRecord, Sinks> programs) throws IOException {
+        findOf(uri, place -> false);
+        findIn(uri, place -> true);
+        List<Recovered> all = recoverAll(programs);
+        ForeignOutput.Owner holder = holders.get(uri);
+        if (holder != null && sites.namedBy(holder).isEmpty()) {
+            throw RondoException.user(
+                    "output-reserved",
+                    "The output " + readable(uri) + " is reserved by the job " + holder.job()
+                            + " of a cluster or of an earlier release, which has left no record here. If that job runs"
+                            + " no more, remove " + hiddenFiles(uri) + ".");
+        }
+        return all;
+    }
+
+    private void findOf(String uri, Predicate<DirectoryPlace> related) throws IOException {
+        ForeignOutput output = sites.output(uri);
+        Optional<ForeignOutput.Owner> holder = output.holder();
+        holder.ifPresent(owner -> holders.put(uri, owner));
+        Optional<DirectoryPlace> named = holder.flatMap(sites::namedBy);
+        if (named.isPresent() && named.get().exists()) {
+            found.putIfAbsent(named.get().id(), named.get());
+        }
+        // No reservation names a run that died before its first one, or after its last one.
+        findIn(uri.substring(0, uri.lastIndexOf('/') + 1), related.or(place -> place.isOf(output)));
+    }
+
+    private void findIn(String directory, Predicate<DirectoryPlace> wanted) throws IOException {
+        for (DirectoryPlace place : sites.in(directory)) {
+            if (wanted.test(place)) {
+                found.putIfAbsent(place.id(), place);
+            }
+        }
+    }
+
+    /** Also true without a record, since such a place has only to be removed. */
+    private static boolean writesOnlyTo(List<RunRecord.SinkGroup> sinks, DirectoryPlace place) {
+        try {
+            Optional<RunRecord> run = new RunLog(place).record();
+            return run.isEmpty()
+                    || (!run.get().sinks().isEmpty()
+                            && sinks.containsAll(run.get().sinks().values())
+                            && place.isAt(run.get().place()));
+        } catch (IOException e) {
+            return false; // as far as one can tell, it is not in the way
+        }
+    }
+
+    private List<Recovered> recoverAll(Function<RunRecord, Sinks> programs) {
+        List<Recovered> all = new ArrayList<>();
+        for (DirectoryPlace place : found.values()) {
+            try (place) {
+                Optional<Recovered> recovered = recover(place, programs);
+                recovered.ifPresent(all::add);
+                recovered.ifPresent(listener);
+            } catch (IOException | RondoException | ConnectorFailure e) {
+                throw new RondoException(
+                        ErrorKind.RESOURCE,
+                        "recovery-failed",
+                        "The dead run " + readable(place.uri()) + " cannot be recovered: " + RunOutputs.reason(e)
+                                + ". Mend that and try again. To give the run up, remove that directory and the hidden"
+                                + " ones beside its outputs.",
+                        e);
+            }
+        }
+        holders.forEach(this::requireRecord);
+        return all;
+    }
+
+    private Optional<Recovered> recover(RunPlace place, Function<RunRecord, Sinks> programs) throws IOException {
+        RunLog log = new RunLog(place);
+        if (!place.takeOver()) {
+            return recordOfLiving(log).map(run -> new Recovered(run, Recovered.Outcome.RUNNING, Map.of(), List.of()));
+        }
+        Optional<RunRecord> record = log.record();
+        if (record.isEmpty()) {
+            log.remove();
+            return Optional.empty();
+        }
+        RunRecord run = record.get();
+        if (!place.isAt(run.place())) { // the record's outputs are not those beside it, and their run may be alive
+            throw new IOException("it was copied, moved or mounted here from " + readable(run.place())
+                    + ", and can be recovered only there");
+        }
+        int number = log.beginRecovery();
+        Optional<Decision> decision = log.decide(Decision.ABORT);
+        FaultPoint.RUN_DECIDED.reached();
+        if (decision.isEmpty()) {
+            log.remove();
+            return Optional.empty();
+        }
+        return Optional.of(conclude(run, log, decision.get(), number, programs));
+    }
+
+    private static Optional<RunRecord> recordOfLiving(RunLog log) {
+        try {
+            return log.record();
+        } catch (IOException e) {
+            return Optional.empty(); // it has just ended, or is another user's
+        }
+    }
+
+    private Recovered conclude(
+            RunRecord run, RunLog log, Decision decision, int number, Function<RunRecord, Sinks> programs)
+            throws IOException {
+        Optional<Sinks> sinks = Optional.empty();
+        String lack = "the program does not write to it";
+        try {
+            sinks = run.sinks().isEmpty() ? sinks : Optional.of(programs.apply(run));
+        } catch (RondoException | IllegalPlan e) {
+            lack = e.getMessage().replaceFirst("\\.$", "");
+        }
+        try {
+            RunOutputs outputs = new RunOutputs(run, sites, sinks, number);
+            List<String> leftovers = new ArrayList<>();
+            for (String sink : outputs.missingSinks()) {
+                leftovers.add(sink + " (" + lack + ")");
+            }
+            if (decision.commit()) {
+                if (!leftovers.isEmpty() && !log.isPublished()) {
+                    throw new IOException("it has committed, and only its own program can publish " + leftovers.get(0));
+                }
+                outputs.publish(decision, log);
+            }
+            leftovers.addAll(outputs.cleanSinks(decision));
+            leftovers.addAll(outputs.cleanDirectories());
+            if (leftovers.isEmpty()) {
+                FaultPoint.RUN_ENDING.reached();
+                log.remove();
+            }
+            Recovered.Outcome outcome = decision.commit() ? Recovered.Outcome.FINISHED : Recovered.Outcome.UNDONE;
+            return new Recovered(run, outcome, decision.counters(), leftovers);
+        } finally {
+            sinks.ifPresent(Sinks::close);
+        }
+    }
+
+    /** A run removes its place after its reservations, so one that outlasts its place will never go by itself. */
+    private void requireRecord(String uri, ForeignOutput.Owner holder) {
+        try {
+            Optional<DirectoryPlace> place = sites.namedBy(holder);
+            if (place.isPresent()
+                    && !place.get().exists()
+                    && sites.output(uri).holder().equals(Optional.of(holder))) {
+                throw RondoException.user(
+                        "output-reserved",
+                        "The output " + readable(uri) + " is reserved by a run whose record " + readable(holder.run())
+                                + " is not there. Mount that as the run had it. If it is lost and the run is dead,"
+                                + " remove " + hiddenFiles(uri) + ".");
+            }
+        } catch (IOException e) {
+            LOG.debug("the reservation of {} cannot be read: {}", uri, e.toString());
+        }
+    }
+
+    private String hiddenFiles(String uri) {
+        return ShellWords.path(readable(sites.output(uri).hiddenPrefix())) + "*";
+    }
+
+    /** The command that recovers a run. */
+    static String command(RunRecord run) {
+        String path = run.outputs().stream()
+                .filter(RunRecord::isDirectory)
+                .map(OutputTarget::uri)
+                .findFirst()
+                .orElse(run.place().substring(0, run.place().lastIndexOf('/')));
+        return "bin/rondo recover " + ShellWords.path(readable(path));
+    }
+
+    static String readable(String uri) {
+        return uri.startsWith("file:") ? LocalStorage.path(uri).toString() : uri;
+    }
+}

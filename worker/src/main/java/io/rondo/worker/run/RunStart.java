@@ -1,0 +1,93 @@
+package io.rondo.worker.run;
+
+import io.rondo.engine.planner.JobPlanner.PlannedJob;
+import io.rondo.engine.planner.PlanningListener;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.graph.JobPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The beginning of one run: while its job is planned, it recovers the dead runs that are in its way. */
+public final class RunStart implements PlanningListener {
+    private static final Logger LOG = LoggerFactory.getLogger(RunStart.class);
+
+    private final RunSites sites;
+    private Map<Integer, RunRecord.SinkGroup> sinks;
+    private List<Recovered> finished;
+    private List<InputSplit> splits;
+
+    public RunStart(RunSites sites) {
+        this.sites = sites;
+    }
+
+    @Override
+    public boolean defined(JobPlan plan, List<String> directories) {
+        Sinks own = Sinks.of(plan);
+        sinks = own.groups();
+        finished = new Recovery(sites, recovered -> {
+                    if (recovered.outcome() != Recovered.Outcome.RUNNING) {
+                        LOG.warn("{}", recovered.text());
+                    }
+                })
+                .before(directories, own).stream()
+                        .filter(recovered -> recovered.outcome() == Recovered.Outcome.FINISHED)
+                        .toList();
+        return !finished.isEmpty();
+    }
+
+    @Override
+    public void planned(PlannedJob job) {
+        splits = job.splits();
+    }
+
+    /**
+     * The end of the dead run that this one would repeat, if that had committed. Running again would then refuse its
+     * directories, or give its sinks all records twice. A job that only overwrites directories does run again, which
+     * does no harm, since a source may have other records in the same splits.
+     */
+    public Optional<JobStatus> done(JobSubmission submission) {
+        if (finished.isEmpty() || submission.outputs().stream().allMatch(OutputTarget::overwrite)) {
+            return Optional.empty();
+        }
+        String work = WorkDigest.of(submission, splits);
+        return finished.stream()
+                .filter(recovered -> recovered.run().work().equals(work))
+                .findFirst()
+                .map(recovered -> succeeded(recovered, submission));
+    }
+
+    private static JobStatus succeeded(Recovered recovered, JobSubmission submission) {
+        long now = System.currentTimeMillis();
+        StageProgress none = new StageProgress(0, 0, 0, 1);
+        return new JobStatus(
+                recovered.run().uniqueName(),
+                0,
+                submission.name(),
+                submission.user(),
+                JobState.SUCCEEDED,
+                now,
+                now,
+                none,
+                none,
+                null,
+                "The job is not run again: the recovered run had the same arguments and input.",
+                recovered.counters());
+    }
+
+    /** The commit of the job, for an engine without a master. */
+    public DriverCommit commit(JobSubmission submission) {
+        return new DriverCommit(sites, run(submission));
+    }
+
+    Run run(JobSubmission submission) {
+        return new Run(sites, submission, WorkDigest.of(submission, splits), sinks);
+    }
+}

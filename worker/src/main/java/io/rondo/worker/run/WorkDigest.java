@@ -1,0 +1,68 @@
+package io.rondo.worker.run;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.io.Passwords;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Tells whether a run repeats another: whether it has the same program, arguments, settings of its own, side files,
+ * inputs and outputs. What differs between two containers is left out: the numbers of devices and inodes, the engine's
+ * settings, and how files are cut into splits.
+ */
+final class WorkDigest {
+    private WorkDigest() {}
+
+    static String of(JobSubmission submission, List<InputSplit> splits) {
+        Set<String> parts = new TreeSet<>();
+        parts.add("program " + submission.code().programClass());
+        List<String> arguments = submission.code().arguments();
+        for (int i = 0; i < arguments.size(); i++) {
+            parts.add("argument " + i + " " + withoutPassword(arguments.get(i)));
+        }
+        for (Map.Entry<String, String> setting : submission.settings().entrySet()) {
+            String key = setting.getKey();
+            if (!key.startsWith("rondo.")) {
+                parts.add("setting " + key + "=" + Passwords.hiddenInSetting(key, setting.getValue()));
+            }
+        }
+        for (Artifact artifact : submission.code().jars()) {
+            if (artifact.kind().equals("file")) {
+                parts.add("side file " + artifact.name() + " " + artifact.sha256());
+            }
+        }
+        for (OutputTarget output : submission.outputs()) {
+            parts.add("output " + output.uri());
+        }
+        for (InputSplit split : splits) {
+            for (FileSlice slice : split.slices()) {
+                String lengthAndTime =
+                        slice.identity().substring(slice.identity().indexOf('/') + 1);
+                parts.add("file " + slice.uri() + " " + lengthAndTime);
+            }
+            if (split.ofSource().isPresent()) {
+                parts.add("split "
+                        + HexFormat.of().formatHex(split.ofSource().get().bytes()));
+            }
+        }
+        return of(String.join("\n", parts));
+    }
+
+    static String of(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** A password could be guessed from its digest. Most arguments are plain paths, and need no search. */
+    private static String withoutPassword(String argument) {
+        return argument.contains("=") || argument.contains("@") ? Passwords.hiddenIn(argument) : argument;
+    }
+}

@@ -1,0 +1,231 @@
+package io.rondo.worker.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.worker.commit.ForeignOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs that die or pause, on a file system in memory. {@code KilledRunsTest} has real processes, locks and tables. */
+class RecoveryTest {
+    private static final String ALL = "mem:/x/a,ledger,mem:/y/b";
+    private static final long SEED = Long.getLong("rondo.seed", 1);
+    private static final int HISTORIES = Integer.getInteger("rondo.histories", 60);
+    /** More than a run makes. */
+    private static final int MAX_CHANGES = 80;
+
+    /** A directory, a file, its content and a rename. */
+    private static final int CHANGES_OF_DECISION = 4;
+
+    private final World world = new World();
+
+    @Test
+    @Tag("exhaustive")
+    void afterADeathAtAnyChangeTheNextRunLeavesEachOutputOnce() throws IOException {
+        int first = 0;
+        while (deaths(ALL, false, first, Integer.MAX_VALUE) > 0) {
+            first++;
+        }
+        assertTrue(first > MAX_CHANGES / 2 && first <= MAX_CHANGES, "a run makes " + first + " changes");
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {ALL + ";false", ALL + ";true", "ledger;false", "mem:/x/a;true"})
+    void theNextRunMayDieAtAnyChangeToo(String outputs, boolean overwrite) throws IOException {
+        Random random = new Random(SEED);
+        for (int i = 0; i < HISTORIES; i++) {
+            deaths(outputs, overwrite, random.nextInt(MAX_CHANGES), random.nextInt(MAX_CHANGES / 2));
+        }
+    }
+
+    /** Runs a job until it has succeeded, as a scheduler would, checks the result, and returns how many runs died. */
+    private static int deaths(String outputs, boolean overwrite, int first, int second) throws IOException {
+        World world = new World();
+        if (overwrite) {
+            world.process().run(outputs, true);
+            world.booked.clear();
+        }
+        int deaths = 0;
+        for (int changes : new int[] {first, second, Integer.MAX_VALUE}) {
+            if (!world.booked.isEmpty() && !hasRecord(world)) { // only its place is left; a new run would be a new job
+                world.process().recover(outputs.startsWith("mem:") ? "mem:/x/a" : "mem:/runs");
+                break;
+            }
+            if (!world.process(changes).run(outputs, overwrite).died()) {
+                break;
+            }
+            deaths++;
+        }
+        assertOnce(world, outputs, "deaths after " + first + " and " + second + " changes");
+        return deaths;
+    }
+
+    private static boolean hasRecord(World world) {
+        return world.files.keySet().stream().anyMatch(path -> path.endsWith("/record/content"));
+    }
+
+    private static void assertOnce(World world, String outputs, String history) {
+        assertEquals(List.of(), world.hidden(), history);
+        assertEquals(Set.of(), world.open, history);
+        assertEquals(outputs.contains("ledger") ? 1 : 0, world.booked.size(), history);
+        for (String output : outputs.split(",")) {
+            if (!output.equals("ledger")) {
+                assertTrue(world.files.containsKey(output + "/part-m-00000"), history);
+                String success =
+                        new String(world.files.get(output + "/_SUCCESS").orElseThrow(), StandardCharsets.UTF_8);
+                world.booked.forEach(job -> assertTrue(success.contains(job.substring("j1-1-".length())), history));
+            }
+        }
+    }
+
+    private static String refusal(String code, Executable action) {
+        RondoException refused = assertThrows(RondoException.class, action);
+        assertEquals(code, refused.code(), refused.getMessage());
+        return refused.getMessage();
+    }
+
+    /** Leaves a run that has written COMMIT and published nothing. */
+    private void dieAfterDecision(String outputs) throws IOException {
+        World.Runner doomed = world.process();
+        doomed.prepare(outputs, false);
+        doomed.dieAfter(CHANGES_OF_DECISION);
+        assertThrows(RuntimeException.class, doomed::commit);
+        doomed.end();
+        assertTrue(world.files.keySet().stream().anyMatch(path -> path.endsWith("/decision")));
+        world.passTime();
+    }
+
+    @Test
+    void aLivingRunIsLeftAlone() throws IOException {
+        World.Runner living = world.process();
+        living.prepare(ALL, false);
+        assertEquals(
+                Recovered.Outcome.RUNNING,
+                world.process().recover("mem:/y/b").get(0).outcome());
+        refusal("output-reserved", () -> world.process().run("mem:/y/b,mem:/x/a", false));
+        living.commit();
+        living.end();
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aRunThatWasTakenForDeadCannotCommit() throws IOException {
+        World.Runner paused = world.process();
+        paused.prepare(ALL, false);
+        world.passTime();
+        world.process().run(ALL, false);
+        refusal("run-taken-over", paused::commit);
+        paused.end();
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aRunCannotCommitAfterAnAbortWhoseRecoveryIsUnfinished() throws IOException {
+        World.Runner paused = world.process();
+        paused.prepare(ALL, false);
+        world.passTime();
+        String said = world.process().recover("mem:/x/a").get(0).text();
+        assertTrue(said.startsWith("Undid ") && said.contains("Not cleaned: ledger (no program)"), said);
+        refusal("run-taken-over", paused::commit);
+        paused.end();
+        world.process().run(ALL, false);
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aRunForAnotherDirectoryFinishesTheOneWithItsSink() throws IOException {
+        dieAfterDecision("mem:/x/monday,ledger");
+        world.process().run("mem:/x/tuesday,ledger", false);
+        assertEquals(2, world.booked.size());
+        assertTrue(world.files.containsKey("mem:/x/monday") && world.files.containsKey("mem:/x/tuesday"));
+        assertEquals(List.of(), world.hidden());
+    }
+
+    @Test
+    void anotherJobFinishesTheRunAndThenFindsItsOutputTaken() throws IOException {
+        dieAfterDecision("mem:/x/a,mem:/y/b");
+        refusal("output-exists", () -> world.process().run("mem:/y/b", false));
+        assertOnce(world, "mem:/x/a,mem:/y/b", "");
+    }
+
+    @Test
+    void aCommittedRunWaitsForItsSinks() throws IOException {
+        dieAfterDecision(ALL);
+        String said = refusal("recovery-failed", () -> world.process().run("mem:/x/a", true));
+        assertTrue(said.contains("only its own program can publish ledger"), said);
+        assertFalse(world.process().prepare(ALL, false));
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aDecisionThatIsDamagedOrOfALaterReleaseIsNotGuessed() throws IOException {
+        dieAfterDecision(ALL);
+        byte[] bytes = world.files.entrySet().stream()
+                .filter(file -> file.getKey().endsWith("/decision/content"))
+                .map(Map.Entry::getValue)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow();
+        bytes[Integer.BYTES]++;
+        assertTrue(refusal("recovery-failed", () -> world.process().run(ALL, false))
+                .contains("damaged"));
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, bytes.length - Integer.BYTES);
+        ByteBuffer.wrap(bytes).putInt(bytes.length - Integer.BYTES, (int) crc.getValue());
+        assertTrue(refusal("recovery-failed", () -> world.process().run(ALL, false))
+                .contains("later release"));
+        assertFalse(world.files.containsKey("mem:/x/a"));
+    }
+
+    @Test
+    void aReservationWithoutARecordIsKept() throws IOException {
+        dieAfterDecision(ALL);
+        world.files.keySet().removeIf(path -> path.startsWith("mem:/x"));
+        assertTrue(refusal("output-reserved", () -> world.process().run(ALL, false))
+                .contains("is not there"));
+
+        new ForeignOutput(
+                        new MemoryFiles(world.files, () -> {}),
+                        new OutputTarget("", "mem:/z/old", false),
+                        new ForeignOutput.Owner("earlier-release", "j1-1"))
+                .reserve();
+        List<String> before = world.hidden();
+        refusal("output-reserved", () -> world.process().run("mem:/z/old", false));
+        assertTrue(refusal("output-reserved", () -> world.process().recover("mem:/z/old"))
+                .contains("remove mem:/z/.old.rondo-*"));
+        assertEquals(before, world.hidden());
+    }
+
+    @Test
+    void aCopyOfARunDoesNotActOnTheOriginal() throws IOException {
+        World.Runner living = world.process();
+        living.prepare("mem:/x/a", false);
+        Map.copyOf(world.files).forEach((path, bytes) -> world.files.put(path.replace("mem:/x", "mem:/copy"), bytes));
+        world.passTime();
+        assertTrue(refusal("recovery-failed", () -> world.process().recover("mem:/copy"))
+                .contains("copied"));
+        living.commit();
+        living.end();
+        assertTrue(world.files.containsKey("mem:/x/a/_SUCCESS"));
+    }
+}

@@ -1,0 +1,266 @@
+package io.rondo.worker.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.Committer;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.base.config.Settings;
+import io.rondo.base.time.Clock;
+import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.JobPlanner.PlannedJob;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
+import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.submit.Artifacts;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.worker.commit.ForeignOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Files, a ledger as a sink, and a clock, on which runs take their steps one after the other. */
+final class World implements Clock {
+    private static final Settings SETTINGS = Settings.of(Map.of("rondo.run-directory", "mem:/runs"));
+
+    /** How the program, which is made by its name, finds the process that defines it. */
+    private static final ThreadLocal<Runner> CURRENT = new ThreadLocal<>();
+
+    final NavigableMap<String, Optional<byte[]>> files = new TreeMap<>();
+    /** The jobs whose records are in the ledger. */
+    final List<String> booked = new ArrayList<>();
+    /** The jobs that have left something in the ledger. */
+    final Set<String> open = new HashSet<>();
+
+    private final Map<String, Long> latestCalls = new HashMap<>();
+    private long millis = Heartbeat.DEAD_AFTER.toMillis();
+
+    /** Ends whatever a dead process still tries. */
+    static final class Death extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Death() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Each argument is a directory or the word ledger. */
+    static final class Job implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<Long, Long> numbers = plan.read(Range.of(1, 1)).mapWithKey((number, nothing) -> number);
+            for (String output : args.get(0).split(",")) {
+                if (output.equals("ledger")) {
+                    numbers.write(new Ledger(CURRENT.get()));
+                } else {
+                    numbers.write(Text.table(output));
+                }
+            }
+        }
+    }
+
+    private record Ledger(Runner process) implements Sink<Long, Long> {
+        @Override
+        public String name() {
+            return "ledger";
+        }
+
+        @Override
+        public SinkWriter<Long, Long> open(Attempt attempt) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Committer committer(String job, long call) throws IOException {
+            process.changing();
+            World world = process.world();
+            if (call <= world.latestCalls.getOrDefault(job, 0L)) {
+                throw new IOException("a later call has taken over");
+            }
+            world.latestCalls.put(job, call);
+            return new Committer() {
+                @Override
+                public void reserve() {
+                    world.open.add(job);
+                }
+
+                @Override
+                public String prepare(List<String> written) {
+                    return "receipt of " + job;
+                }
+
+                @Override
+                public void publish(String prepared) {
+                    assertEquals("receipt of " + job, prepared);
+                    assertTrue(world.open.contains(job), "published after cleaning");
+                    if (!world.booked.contains(job)) {
+                        world.booked.add(job);
+                    }
+                }
+
+                @Override
+                public void clean(Optional<String> published) {
+                    assertEquals(world.booked.contains(job), published.isPresent());
+                    world.open.remove(job);
+                }
+            };
+        }
+    }
+
+    /** One run of the job, which dies instead of making more than so many changes. */
+    final class Runner {
+        private final MemoryFiles storage = new MemoryFiles(files, this::changing);
+        private final RunSites sites = new RunSites(uri -> storage, SETTINGS, World.this);
+        private int changesLeft;
+        private JobSubmission submission;
+        private DriverCommit commit;
+
+        Runner(int changes) {
+            this.changesLeft = changes;
+        }
+
+        World world() {
+            return World.this;
+        }
+
+        private void changing() {
+            if (changesLeft-- <= 0) {
+                throw new Death();
+            }
+        }
+
+        void dieAfter(int changes) {
+            changesLeft = changes;
+        }
+
+        boolean died() {
+            return changesLeft < 0;
+        }
+
+        /** Plans, reserves, writes and prepares. Returns false if a recovery has done the job's work. */
+        boolean prepare(String outputs, boolean overwrite) throws IOException {
+            CURRENT.set(this);
+            try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
+                JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), Map.of(), SETTINGS, overwrite);
+                RunStart start = new RunStart(sites);
+                PlannedJob job =
+                        new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
+                submission = JobPreparation.submission(request, job, new Artifacts(null, true));
+                if (start.done(submission).isPresent()) {
+                    return false;
+                }
+                commit = start.commit(submission);
+                commit.reserve("j1-1");
+                commit.prepare(List.of(write()), Map.of());
+                return true;
+            } finally {
+                CURRENT.remove();
+            }
+        }
+
+        private TaskManifest write() throws IOException {
+            AttemptId attempt = new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0);
+            List<OutputFiles> written = new ArrayList<>();
+            for (OutputTarget target : submission.outputs()) {
+                if (!target.isSink()) {
+                    String uri = sites.output(target, new ForeignOutput.Owner(submission.submission(), "j1-1"))
+                            .privateFile(attempt, "0");
+                    storage.create(uri).close();
+                    written.add(new OutputFiles(
+                            submission.outputs().indexOf(target),
+                            List.of(),
+                            List.of(new PrivateFile("part-m-00000", uri, 0, 0))));
+                }
+            }
+            return new TaskManifest(attempt, written, Map.of());
+        }
+
+        void commit() {
+            commit.commit();
+        }
+
+        void end() {
+            if (commit != null) {
+                commit.close();
+            }
+        }
+
+        /** Runs the job until it ends or the process dies. Afterwards enough time passes to notice a death. */
+        Runner run(String outputs, boolean overwrite) throws IOException {
+            try {
+                try {
+                    if (prepare(outputs, overwrite)) {
+                        commit();
+                    }
+                } finally {
+                    end();
+                }
+            } catch (RuntimeException e) {
+                if (!died()) {
+                    throw e;
+                }
+            }
+            passTime();
+            return this;
+        }
+
+        /** As {@code bin/recover} without a program. */
+        List<Recovered> recover(String uri) throws IOException {
+            return new Recovery(sites, recovered -> {}).at(uri, run -> {
+                throw new IllegalPlan("no program");
+            });
+        }
+    }
+
+    Runner process(int changes) {
+        return new Runner(changes);
+    }
+
+    Runner process() {
+        return process(Integer.MAX_VALUE);
+    }
+
+    void passTime() {
+        millis += Heartbeat.DEAD_AFTER.toMillis();
+    }
+
+    /** The hidden entries, without what is in them. */
+    List<String> hidden() {
+        return files.keySet().stream()
+                .filter(path -> path.startsWith("/.", path.lastIndexOf('/')))
+                .toList();
+    }
+
+    @Override
+    public long millis() {
+        return millis;
+    }
+
+    @Override
+    public long nanos() {
+        throw new UnsupportedOperationException();
+    }
+}
