@@ -5,10 +5,9 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.spark.task.TaskResult;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +20,7 @@ import java.util.TreeMap;
  */
 final class ChosenAttempts {
     /** By the numbers of the stages, then by task. */
-    private final Map<Integer, Map<Integer, TaskResult>> chosen = new HashMap<>();
+    private final Map<Integer, Map<Integer, TaskResult>> chosen = new TreeMap<>();
 
     private final Map<String, Long> counters = new TreeMap<>();
 
@@ -29,7 +28,7 @@ final class ChosenAttempts {
     void add(TaskResult result) {
         AttemptId id = result.report().attempt();
         TaskResult first =
-                chosen.computeIfAbsent(id.stage(), stage -> new HashMap<>()).putIfAbsent(id.task(), result);
+                chosen.computeIfAbsent(id.stage(), stage -> new TreeMap<>()).putIfAbsent(id.task(), result);
         if (first == null) {
             result.counters().forEach((name, value) -> counters.merge(name, value, Long::sum));
         } else if (first.digest() != result.digest()) {
@@ -68,12 +67,12 @@ final class ChosenAttempts {
         return new TreeMap<>(counters);
     }
 
-    List<PrivateFile> files(int output) {
+    /** Of the tasks that write, in the order of stages and tasks. */
+    List<TaskManifest> manifests() {
         return chosen.values().stream()
                 .flatMap(tasks -> tasks.values().stream())
                 .map(TaskResult::manifest)
                 .filter(Objects::nonNull)
-                .flatMap(manifest -> manifest.files(output).stream())
                 .toList();
     }
 }

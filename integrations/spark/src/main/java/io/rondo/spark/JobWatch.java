@@ -15,17 +15,22 @@ import java.util.concurrent.CancellationException;
 final class JobWatch {
     private final String job;
     private final JobSubmission submission;
-    private final String note;
     private final long submitted = System.currentTimeMillis();
     private long version;
     private JobStatus status;
     private volatile String killReason;
 
-    JobWatch(String job, JobSubmission submission, String note) {
+    JobWatch(String job, JobSubmission submission) {
         this.job = job;
         this.submission = submission;
-        this.note = note;
         show(JobState.RESERVING, new ChosenAttempts(), null);
+    }
+
+    /** For a job that has ended before it began. */
+    JobWatch(JobSubmission submission, JobStatus end) {
+        this.job = end.job();
+        this.submission = submission;
+        this.status = end;
     }
 
     String job() {
@@ -54,7 +59,7 @@ final class JobWatch {
                                 .toList(),
                         attempts),
                 failure,
-                note,
+                "",
                 attempts.counters(),
                 stages.stream()
                         .map(stage -> new StageStatus(

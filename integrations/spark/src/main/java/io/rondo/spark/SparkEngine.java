@@ -4,6 +4,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.time.Clock;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.LocalDirectory;
@@ -20,21 +21,20 @@ import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.plan.storage.Storage;
 import io.rondo.spark.task.SparkStorages;
+import io.rondo.worker.run.RunSites;
+import io.rondo.worker.run.RunStart;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs jobs in one application of Spark, whose driver is this process. Closing it kills its jobs. */
 public final class SparkEngine implements Engine {
     private static final int MAX_HISTORY = 1_000;
-    private static final String SEVERAL_OUTPUTS =
-            "On Spark each output appears whole, but several are not one decision:"
-                    + " if this process dies between their renames, only some are there.";
 
     private final Settings settings;
     private final SparkDriver driver = SparkDriver.start();
     private final Map<String, JobWatch> jobs = new LinkedHashMap<>();
     private long started;
-    private boolean toldOfSeveralOutputs;
 
     private SparkEngine(Settings settings) {
         this.settings = settings;
@@ -76,7 +76,8 @@ public final class SparkEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()));
+        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM));
+        PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()), start);
         JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true));
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
             throw RondoException.user(
@@ -85,7 +86,7 @@ public final class SparkEngine implements Engine {
                             + " Set spark.speculation=false.");
         }
         submission.code().jars().forEach(driver::ship);
-        return new PreparedJob(submission.outputs(), () -> start(planned, submission));
+        return new PreparedJob(submission.outputs(), () -> start(planned, submission, start));
     }
 
     private static JobRequest withSlots(JobRequest request, int slots) {
@@ -104,12 +105,12 @@ public final class SparkEngine implements Engine {
                 request.user());
     }
 
-    private PlannedJob plan(JobRequest request) {
+    private PlannedJob plan(JobRequest request, RunStart start) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
-            return new JobPlanner(this::storage, paths()).plan(request, this::requireWritable);
+            return new JobPlanner(this::storage, paths()).plan(request, this::requireWritable, start);
         } catch (RondoException e) {
             throw withAdviceForSpark(e);
         } finally {
@@ -118,14 +119,9 @@ public final class SparkEngine implements Engine {
     }
 
     private void requireWritable(PlannedOutput output) {
-        if (output.isSink()) {
-            throw RondoException.user(
-                    "engine-unfit",
-                    "The job writes to " + output.place()
-                            + ", and Spark has no journal for the commit of a sink."
-                            + " Write files, or run it without Spark.");
+        if (!output.isSink()) {
+            driver.storages().output(output.place());
         }
-        driver.storages().output(output.place());
     }
 
     /** The usual advice for these refusals is to use the store. */
@@ -141,12 +137,16 @@ public final class SparkEngine implements Engine {
         };
     }
 
-    private synchronized String start(PlannedJob planned, JobSubmission submission) {
-        boolean tell = submission.outputs().size() > 1 && !toldOfSeveralOutputs;
-        toldOfSeveralOutputs |= tell;
-        started++;
-        JobWatch watch = new JobWatch("spark-" + started, submission, tell ? SEVERAL_OUTPUTS : "");
-        driver.execute(new SparkJob(driver, planned, submission, watch));
+    private synchronized String start(PlannedJob planned, JobSubmission submission, RunStart start) {
+        Optional<JobStatus> done = start.done(submission);
+        JobWatch watch;
+        if (done.isPresent()) {
+            watch = new JobWatch(submission, done.get());
+        } else {
+            started++;
+            watch = new JobWatch("spark-" + started, submission);
+            driver.execute(new SparkJob(driver, planned, submission, watch, start.commit(submission)));
+        }
         if (jobs.size() >= MAX_HISTORY) {
             jobs.values().stream().filter(JobWatch::ended).findFirst().ifPresent(oldest -> jobs.remove(oldest.job()));
         }

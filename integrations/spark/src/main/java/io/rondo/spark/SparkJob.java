@@ -8,7 +8,9 @@ import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.spark.shared.TaskFailed;
+import io.rondo.worker.run.DriverCommit;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -23,27 +25,27 @@ final class SparkJob implements Runnable {
     private final PlannedJob planned;
     private final JobSubmission submission;
     private final JobWatch watch;
-    private final JobOutputs outputs;
+    private final DriverCommit outputs;
     private final ChosenAttempts attempts = new ChosenAttempts();
 
-    SparkJob(SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch) {
+    SparkJob(SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, DriverCommit outputs) {
         this.driver = driver;
         this.planned = planned;
         this.submission = submission;
         this.watch = watch;
-        this.outputs = new JobOutputs(watch.job(), submission, driver.storages());
+        this.outputs = outputs;
     }
 
     @Override
     public void run() {
         try {
-            outputs.reserve();
+            outputs.reserve(watch.job());
             enter(JobState.RUNNING);
             new StageRun(driver, planned, submission, watch, attempts).run();
             enter(JobState.PREPARING);
-            outputs.prepare(attempts);
+            outputs.prepare(attempts.manifests(), attempts.counters());
             enter(JobState.COMMITTING);
-            outputs.publish();
+            outputs.commit();
             end(JobState.SUCCEEDED, null);
         } catch (CancellationException e) {
             end(JobState.KILLED, failure(ErrorKind.USER, ErrorCode.KILLED.text(), e.getMessage()));
@@ -59,7 +61,11 @@ final class SparkJob implements Runnable {
     }
 
     private void end(JobState state, Failure failure) {
-        outputs.clean();
+        try {
+            outputs.close();
+        } catch (RuntimeException | Error e) { // the outcome stands, and the client must learn it
+            LOG.warn("{} is not cleaned: {}", watch.job(), e.toString());
+        }
         watch.show(state, attempts, failure);
     }
 
@@ -67,6 +73,12 @@ final class SparkJob implements Runnable {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof TaskFailed task) {
                 return Wire.of(Failure.class).decode(task.failure());
+            }
+            if (cause instanceof ConnectorFailure sink) {
+                return failure(
+                        sink.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER,
+                        sink.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed",
+                        sink.getMessage());
             }
             if (cause instanceof RondoException known) {
                 return failure(known.kind(), known.code(), known.getMessage());

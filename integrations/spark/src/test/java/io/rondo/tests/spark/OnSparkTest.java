@@ -56,7 +56,7 @@ class OnSparkTest {
     @Test
     void eachTaskCountsAndWritesOnceThoughAnAttemptFailsAndAnExecutorDies() throws Exception {
         try (SparkProcess spark = troubled("local-cluster[1,1,1024]", "throw,die,none")) {
-            spark.ends(0, "several are not one decision");
+            spark.ends(0, "SUCCEEDED");
         }
         assertEquals(4, Files.size(directory.resolve("runs")), "both maps ran again");
         assertEquals(List.of("counts", "numbers", "sum"), names("out"));

@@ -18,7 +18,6 @@ import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
-import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.graph.RandomGraph;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,11 +47,6 @@ final class SameResults implements Workflow {
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
         recordsGoToTheirDirectories(jobs);
-        refused(
-                "engine-unfit",
-                jobs,
-                plan -> rows(plan)
-                        .write(Jdbc.database("jdbc:postgresql://nowhere/db").table("names", Row.class)));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);

@@ -108,7 +108,7 @@ final class SparkProcess implements AutoCloseable {
         return clone;
     }
 
-    private static String location(Class<?> type) throws URISyntaxException {
+    static String location(Class<?> type) throws URISyntaxException {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
                 .toString();
     }
@@ -125,10 +125,22 @@ final class SparkProcess implements AutoCloseable {
 
     /** Sends a signal as soon as the file exists. */
     void interruptAt(Path file) throws InterruptedException {
+        await(file);
+        process.destroy();
+    }
+
+    /** Sends SIGKILL so long after the file has appeared. */
+    void killAt(Path file, long millis) throws IOException, InterruptedException {
+        await(file);
+        assertTrue(Files.exists(file), Files.readString(directory.resolve("log")));
+        process.waitFor(millis, TimeUnit.MILLISECONDS);
+        process.destroyForcibly().waitFor();
+    }
+
+    void await(Path file) throws InterruptedException {
         while (!Files.exists(file) && process.isAlive()) {
             process.waitFor(20, TimeUnit.MILLISECONDS);
         }
-        process.destroy();
     }
 
     @Override

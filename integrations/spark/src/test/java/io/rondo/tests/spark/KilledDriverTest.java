@@ -1,0 +1,150 @@
+package io.rondo.tests.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.spark.SparkProcess.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills Spark's driver with {@code kill -9} while jobs write two directories and a table, and runs them again. One job
+ * stands at each step of the commit, and {@code -Drondo.kills=N} further drivers die at random moments.
+ */
+@Tag("process")
+class KilledDriverTest {
+    private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
+    private static final int KILLS = Integer.getInteger("rondo.kills", 1);
+    /** About as long as the first job of a driver takes. */
+    private static final int JOB_MILLIS = 1_500;
+
+    private static final List<String> STEPS = List.of(
+            "reserve-0",
+            "reserve-2",
+            "prepare-0",
+            "prepare-1",
+            "prepare-2",
+            "prepare-3",
+            "publish-0",
+            "publish-1",
+            "publish-2",
+            "publish-3",
+            "clean-0",
+            "clean-3");
+
+    @TempDir
+    Path directory;
+
+    private String url;
+
+    @Test
+    void theNextDriverLeavesEachOutputOnce() throws Exception {
+        try (Postgres server = new Postgres()) {
+            url = server.url();
+            List<String> stepped = new ArrayList<>();
+            for (String step : STEPS) {
+                String name = job(step.replace('-', '_'));
+                Files.createFile(directory.resolve(name).resolve("stop-" + step));
+                stepped.add(name);
+            }
+            try (SparkProcess spark = driver(stepped)) {
+                for (String name : stepped) {
+                    spark.await(directory.resolve(name).resolve("stopped"));
+                }
+                spark.killAt(directory.resolve(stepped.get(0)).resolve("stopped"), 0);
+            }
+            assertTrue(Postgres.leftovers(url).size() > STEPS.size() / 2, "the jobs were stopped in their commits");
+            Random random = new Random(SEED);
+            List<String> others = new ArrayList<>();
+            for (int i = 0; i < KILLS; i++) {
+                others.add(job("random_" + i));
+                try (SparkProcess spark = driver(List.of(others.get(i)))) {
+                    spark.killAt(directory.resolve(others.get(i)).resolve("begun"), random.nextInt(JOB_MILLIS));
+                }
+                Files.deleteIfExists(directory.resolve(others.get(i)).resolve("ends"));
+                if (i % STEPS.size() == STEPS.size() - 1) { // the server has room for few prepared transactions
+                    runAgain(Stream.concat(stepped.stream(), others.stream()).toList());
+                }
+            }
+            runAgain(Stream.of(stepped, others, List.of(job("twice"), "twice"))
+                    .flatMap(List::stream)
+                    .toList());
+
+            for (String name : stepped) {
+                assertEquals(List.of("succeeded"), ends(name), name);
+                assertOnce(name);
+            }
+            for (String name : others) { // it may have ended before the kill
+                assertTrue(Set.of("succeeded", "output-exists").containsAll(ends(name)), name + ", seed " + SEED);
+                assertOnce(name);
+            }
+            assertTrue(
+                    String.join(" ", ends("twice")).matches("output-(reserved|exists) succeeded"), "" + ends("twice"));
+            assertOnce("twice");
+            assertEquals(List.of(), Postgres.leftovers(url));
+        }
+    }
+
+    private String job(String name) throws IOException {
+        Postgres.sql(url, "CREATE TABLE " + name + " (id bigint)");
+        Files.createDirectory(directory.resolve(name));
+        return name;
+    }
+
+    /** Runs those jobs that have not ended. */
+    private void runAgain(List<String> names) throws Exception {
+        try (SparkProcess spark = driver(names.stream()
+                .filter(name -> !Files.exists(directory.resolve(name).resolve("ends")))
+                .toList())) {
+            spark.ends(0);
+        }
+    }
+
+    private SparkProcess driver(List<String> names) throws Exception {
+        return new SparkProcess(
+                Launcher.SPARK_SUBMIT,
+                directory,
+                "local[2]",
+                List.of(
+                        "-Drondo.run-directory=runs",
+                        "--libjars",
+                        SparkProcess.location(Class.forName("org.postgresql.Driver"))),
+                GatedJobs.class,
+                url,
+                String.join(",", names));
+    }
+
+    private List<String> ends(String name) throws IOException {
+        return Files.readAllLines(directory.resolve(name).resolve("ends")).stream()
+                .sorted()
+                .toList();
+    }
+
+    private void assertOnce(String name) throws IOException {
+        String which = name + ", seed " + SEED;
+        Path out = directory.resolve(name).resolve("out");
+        try (Stream<Path> files = Files.list(out)) {
+            assertEquals(
+                    List.of(out.resolve("a"), out.resolve("b")), files.sorted().toList(), which);
+        }
+        assertEquals(
+                GatedJobs.ROWS,
+                Files.readAllLines(out.resolve("a/part-m-00000")).size(),
+                which);
+        assertEquals(Files.readString(out.resolve("a/_SUCCESS")), Files.readString(out.resolve("b/_SUCCESS")), which);
+        assertEquals(
+                List.of(GatedJobs.ROWS + " " + GatedJobs.ROWS),
+                Postgres.sql(url, "SELECT count(*) || ' ' || count(DISTINCT id) FROM " + name),
+                which);
+    }
+}
