@@ -4,7 +4,6 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.plan.io.ConnectorFailure;
 import java.io.IOException;
@@ -46,16 +45,9 @@ public final class DriverCommit implements AutoCloseable {
         }
         JobSubmission submission = run.submission();
         if (submission.outputs().stream().anyMatch(OutputTarget::isSink)) {
-            ProgramCode code = submission.code();
-            sinks = Optional.of(Sinks.load(Sinks.jarsOf(code), code.programClass(), code.arguments()));
+            sinks = Optional.of(Sinks.load(submission));
         }
         outputs = new RunOutputs(run.record(), sites, sinks, 0);
-        if (!outputs.missingSinks().isEmpty()) {
-            throw RondoException.user(
-                    "plan-not-deterministic",
-                    "The program no longer writes to " + outputs.missingSinks().get(0)
-                            + " when it is defined again. define() must depend on its arguments alone.");
-        }
         outputs.reserveSinks();
     }
 

@@ -1,7 +1,9 @@
 package io.rondo.worker.run;
 
+import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
@@ -37,9 +39,27 @@ public final class Sinks implements AutoCloseable {
 
     /** Loads a program and defines it. The caller closes the result. */
     public static Sinks load(List<Path> jars, String programClass, List<String> arguments) {
+        return load(jars, programClass, arguments, Map.of());
+    }
+
+    /** Those of a job that was submitted on this machine, whose outputs have the places that its tasks see. */
+    static Sinks load(JobSubmission job) {
+        ProgramCode code = job.code();
+        Sinks sinks = load(jarsOf(code), code.programClass(), code.arguments(), job.settings());
+        try {
+            JobPlanner.requireSame(job.fingerprint(), sinks.plan);
+            return sinks;
+        } catch (RuntimeException e) {
+            sinks.close();
+            throw e;
+        }
+    }
+
+    private static Sinks load(
+            List<Path> jars, String programClass, List<String> arguments, Map<String, String> settings) {
         LoadedProgram program = with(Sinks.class.getClassLoader(), () -> LoadedProgram.load(jars, programClass));
         try {
-            JobPlan plan = with(program.loader(), () -> Plans.define(program.program(), arguments));
+            JobPlan plan = with(program.loader(), () -> Plans.define(program.program(), arguments, settings));
             return new Sinks(plan, program.loader(), Optional.of(program));
         } catch (RuntimeException e) {
             program.close();
