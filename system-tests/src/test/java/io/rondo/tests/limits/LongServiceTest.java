@@ -1,6 +1,6 @@
 package io.rondo.tests.limits;
 
-import io.rondo.tests.jdbc.Postgres;
+import io.rondo.testing.postgres.Postgres;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
