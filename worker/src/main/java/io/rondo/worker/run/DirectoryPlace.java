@@ -162,7 +162,11 @@ final class DirectoryPlace implements RunPlace {
     @Override
     public boolean writeOnce(String name, byte[] content) throws IOException {
         String draft = uri + "/" + name + "-" + UUID.randomUUID();
-        storage.makeDirectories(draft);
+        if (storage instanceof LocalStorage) {
+            Files.createDirectories(LocalStorage.path(draft)); // only its final name has to be durable
+        } else {
+            storage.makeDirectories(draft);
+        }
         try (OutputFile file = storage.create(draft + CONTENT)) {
             file.write(content, 0, content.length);
         }

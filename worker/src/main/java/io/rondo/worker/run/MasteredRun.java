@@ -101,7 +101,7 @@ final class MasteredRun {
     /** Returns whether the outputs are published: the master cleans none before all are, or it has aborted the job. */
     private synchronized boolean beginCleaning() throws IOException {
         if (phase == Phase.COMMITTED) {
-            run.log().markPublished();
+            run.log().markPublished(run.record());
             phase = Phase.PUBLISHED;
         } else if (phase != Phase.PUBLISHED) {
             takenOver |= !ended && run.isTakenOver();

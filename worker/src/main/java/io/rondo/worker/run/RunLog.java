@@ -62,8 +62,10 @@ final class RunLog {
         return place.has(PUBLISHED);
     }
 
-    void markPublished() throws IOException {
-        place.mark(PUBLISHED);
+    void markPublished(RunRecord run) throws IOException {
+        if (!run.writesOneDirectory()) {
+            place.mark(PUBLISHED);
+        }
     }
 
     /** Returns a number above those of all earlier recoveries, from 1. */

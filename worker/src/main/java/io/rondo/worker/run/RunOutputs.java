@@ -8,6 +8,7 @@ import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.Participant;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ final class RunOutputs {
     private final RunRecord run;
     private final RunSites sites;
     private final Optional<Sinks> program;
+    private final boolean recovering;
     private final Map<Integer, Participant> sinks;
     /** The sinks whose reservation has not succeeded, as far as this process knows. */
     private final Set<Integer> unreserved = new HashSet<>();
@@ -41,6 +43,7 @@ final class RunOutputs {
         this.run = run;
         this.sites = sites;
         this.program = program;
+        this.recovering = recovery > 0;
         this.sinks = program.map(own -> own.actingFor(run)).orElse(Map.of());
         this.call = (FIRST_ROUND + recovery) << Integer.SIZE;
     }
@@ -93,10 +96,21 @@ final class RunOutputs {
                         .publish(number, decision.committed(output).orElseThrow()));
                 FaultPoint.SINK_PUBLISHED.reached();
             } else if (RunRecord.isDirectory(run.outputs().get(output))) {
-                directory(run.outputs().get(output)).publish();
+                publish(directory(run.outputs().get(output)));
             }
         }
-        log.markPublished();
+        log.markPublished(run);
+    }
+
+    private void publish(ForeignOutput output) throws IOException {
+        try {
+            output.publish();
+        } catch (NoSuchFileException e) {
+            // A recovery may find that the run has published and cleaned, and that the output was removed since.
+            if (!recovering || !run.writesOneDirectory() || !output.ready().equals(e.getFile())) {
+                throw e;
+            }
+        }
     }
 
     /** Cleans all sinks that it has, and returns the failures. */

@@ -38,6 +38,14 @@ public record RunRecord(
         return job + "-" + submission;
     }
 
+    /**
+     * Whether the run writes one directory and nothing else. That lies beside the record, so if its prepared files are
+     * gone it was published, and the commonest job can do without a durable note of that.
+     */
+    boolean writesOneDirectory() {
+        return outputs.size() == 1 && isDirectory(outputs.get(0));
+    }
+
     /** The store of an embedded engine ends with its process, so outputs there need no recovery. */
     static boolean isDirectory(OutputTarget output) {
         return !output.isSink() && !output.inStore();

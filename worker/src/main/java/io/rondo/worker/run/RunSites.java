@@ -69,6 +69,20 @@ public final class RunSites {
                 : Optional.empty();
     }
 
+    /** Whether all directories among the outputs are known to be there. */
+    boolean allExist(List<OutputTarget> outputs) {
+        try {
+            for (OutputTarget output : outputs) {
+                if (RunRecord.isDirectory(output) && storage(output.uri()).stat(output.uri()).isEmpty()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false; // the job's reservation will report it
+        }
+    }
+
     /** An output as somebody sees it who has not reserved it. */
     ForeignOutput output(String uri) {
         return output(new OutputTarget("", uri, false), NOBODY);

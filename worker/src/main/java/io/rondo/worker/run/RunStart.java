@@ -57,6 +57,9 @@ public final class RunStart implements PlanningListener {
         if (finished.isEmpty() || submission.outputs().stream().allMatch(OutputTarget::overwrite)) {
             return Optional.empty();
         }
+        if (!sites.allExist(submission.outputs())) {
+            return Optional.empty(); // what was removed since is wanted anew, as after any success
+        }
         String work = WorkDigest.of(submission, splits);
         return finished.stream()
                 .filter(recovered -> recovered.run().work().equals(work))

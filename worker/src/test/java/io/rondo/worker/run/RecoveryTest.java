@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that die or pause, on a file system in memory. {@code KilledRunsTest} has real processes, locks and tables. */
 class RecoveryTest {
@@ -166,6 +167,21 @@ class RecoveryTest {
         dieAfterDecision("mem:/x/a,mem:/y/b");
         refusal("output-exists", () -> world.process().run("mem:/y/b", false));
         assertOnce(world, "mem:/x/a,mem:/y/b", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mem:/x/a", "mem:/x/a,mem:/y/b"})
+    void anOutputMayBeRemovedBeforeTheRecovery(String outputs) throws IOException {
+        World.Runner doomed = world.process();
+        doomed.prepare(outputs, false);
+        doomed.commit();
+        doomed.dieAfter(1);
+        assertThrows(World.Death.class, doomed::end);
+        world.files.keySet().removeIf(path -> path.startsWith("mem:/x/a") || path.startsWith("mem:/y/b"));
+        world.files.keySet().removeIf(path -> path.matches("mem:/x/\\.a\\.rondo-[0-9a-f]{8}-.*"));
+        world.passTime();
+        world.process().run(outputs, false);
+        assertOnce(world, outputs, "");
     }
 
     @Test
