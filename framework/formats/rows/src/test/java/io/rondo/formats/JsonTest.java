@@ -35,6 +35,7 @@ class JsonTest {
                 "\n[\n  {\n    'age': 80,\n    'kind': 'elm'\n  },\n" + YEW + "\n]\n",
                 "{\r\n  'age': 80,\r\n  'kind': 'elm'\r\n}\r\n" + YEW + "\r\n",
                 ELM + "\n{'age':5,\n'kind':'yew'}\n",
+                "[" + ELM + ",{'age':5,'kind':'yew',},]",
                 ELM + YEW,
                 ELM + " " + YEW + "\n",
                 ELM + "\r" + YEW + "\r",

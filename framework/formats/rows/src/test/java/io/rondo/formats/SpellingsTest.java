@@ -188,6 +188,26 @@ class SpellingsTest {
                 MemoryFile.of(format.output(), Stored.class, List.of(stored)).rows(format.input(Settled.class)));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aRecordWithAPatternReadsWhatItHasWritten(Format format) throws IOException {
+        record Price(
+                @Column(pattern = "#.##0,00") float euros,
+                @Column(pattern = "d/M/yyyy") LocalDate day,
+                double kilos) {}
+        format.assertKeeps(Price.class, List.of(new Price(1.125f, DAY, 1.125), new Price(-12.5f, null, 2.375)));
+    }
+
+    @Test
+    void aFileWithSemicolonsShowsItsDecimalMarkToEachSlice() throws IOException {
+        record Stock(long count, BigDecimal price) {}
+        assertEquals(
+                List.of(new Stock(1, new BigDecimal("8.25")), new Stock(12_000, new BigDecimal("1250"))),
+                MemoryFile.text("count;price\n1;8,25\n12.000;1.250\n")
+                        .rows(Csv.rows("in", Stock.class).format(), 3));
+        MemoryFile.text("count;price\n12.000;8\n").assertRefused(Csv.rows("in", Stock.class), "@Column(pattern");
+    }
+
     @Test
     void aPatternOrUnitThatCannotWorkIsRefusedWhenTheProgramIsDefined() {
         record Minutes(@Column(pattern = "dd/mm/yyyy") LocalDate day) {}

@@ -103,6 +103,11 @@ final class CsvHeader {
         return isRead(column) && Number.class.isAssignableFrom(read[column].javaClass());
     }
 
+    /** Whether the column has numbers with the file's decimal mark. One with a pattern may have its own. */
+    boolean showsDecimalMark(int column) {
+        return isNumber(column) && read[column].pattern().isEmpty();
+    }
+
     /** Whether the record can hold a row of empty fields. */
     boolean holdsNulls() {
         for (int column = 0; column < read.length; column++) {

@@ -3,6 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
@@ -29,7 +30,9 @@ final class CsvLines implements RowEncoding.RowByRow {
     private final byte delimiter;
     private final byte[] nullText;
     private final byte[][] nullTexts;
-    private final boolean decimalComma;
+    /** By field. */
+    private final boolean[] decimalComma;
+
     private final boolean forSpreadsheets;
     /** Whether the dialect is one in which even a number may need quotes. */
     private final boolean quotesNumbers;
@@ -56,7 +59,11 @@ final class CsvLines implements RowEncoding.RowByRow {
         delimiter = (byte) options.delimiter();
         nullTexts = options.nullBytes();
         nullText = nullTexts[0];
-        decimalComma = ",".equals(options.text(CsvOption.DECIMAL));
+        NumberStyle numbers = ",".equals(options.text(CsvOption.DECIMAL)) ? NumberStyle.COMMA : NumberStyle.POINT;
+        decimalComma = new boolean[types.length];
+        for (int i = 0; i < types.length; i++) {
+            decimalComma[i] = types[i].numberStyle(numbers) == NumberStyle.COMMA;
+        }
         forSpreadsheets = options.isOn(CsvOption.SPREADSHEETS);
         quotesNumbers = nullText.length > 0
                 || !options.others().isEmpty()
@@ -129,7 +136,7 @@ final class CsvLines implements RowEncoding.RowByRow {
                 return;
             }
         }
-        if (quotesNumbers) {
+        if (quotesNumbers || decimalComma[field]) {
             endValue(start, field, true);
         }
     }
@@ -160,7 +167,7 @@ final class CsvLines implements RowEncoding.RowByRow {
     }
 
     private void endValue(int start, int field, boolean isNumber) {
-        for (int at = start; decimalComma && isNumber && at < lines.position; at++) {
+        for (int at = start; decimalComma[field] && isNumber && at < lines.position; at++) {
             lines.bytes[at] = lines.bytes[at] == '.' ? (byte) ',' : lines.bytes[at];
         }
         if (quotesAll || needsQuotes(start, field)) {

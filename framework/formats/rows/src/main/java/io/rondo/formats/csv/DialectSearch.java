@@ -211,7 +211,7 @@ final class DialectSearch {
         List<String> numbers = new ArrayList<>();
         for (Row row : rows) {
             for (int column = 0; fits(row) && column < row.width(); column++) {
-                if (header.isNumber(column)) {
+                if (header.showsDecimalMark(column)) {
                     numbers.add(row.values().get(column));
                 }
             }

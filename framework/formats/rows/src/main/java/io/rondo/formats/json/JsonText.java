@@ -63,10 +63,11 @@ final class JsonText implements Closeable {
         return new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts());
     }
 
-    /** Python writes NaN without quotes. Strings need no limit, since their row has one. */
+    /** Python writes NaN without quotes, and people a last comma. Strings need no limit, since their row has one. */
     static JsonFactory parsers() {
         return new JsonFactoryBuilder()
                 .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+                .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .disable(JsonFactory.Feature.CHARSET_DETECTION)
                 .streamReadConstraints(StreamReadConstraints.builder()

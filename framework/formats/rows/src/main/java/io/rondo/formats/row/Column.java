@@ -17,7 +17,7 @@ public @interface Column {
     boolean optional() default false;
 
     /**
-     * The form in which inputs have the values as text. Outputs do not use it.
+     * The form in which inputs have the values as text. Of outputs, only CSV uses it, and only for the decimal mark.
      *
      * <p>For a date or time, it has the letters of {@link java.time.format.DateTimeFormatter}, as in {@code d/M/yyyy
      * H:mm}. Names are English, {@code yy} is a year from 2000, and ISO 8601 is still read.

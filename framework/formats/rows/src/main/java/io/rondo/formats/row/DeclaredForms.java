@@ -49,14 +49,24 @@ final class DeclaredForms {
             throw new IllegalArgumentException("has the pattern " + pattern + ", which is none for numbers. Write it as"
                     + " #,##0.00 or #.##0,00, with any text such as a currency before or after it.");
         }
-        String mark = parts.group("mark");
-        String separator = parts.group("separator");
-        NumberStyle declared = ",".equals(mark) || ".".equals(separator)
-                ? NumberStyle.COMMA
-                : mark != null || ",".equals(separator) ? NumberStyle.POINT : null;
+        NumberStyle declared = style(pattern, null);
         String prefix = TextParsers.stripped(parts.group("prefix"));
         String suffix = TextParsers.stripped(parts.group("suffix"));
         return (text, style) -> usual.parse(without(prefix, text, suffix), declared != null ? declared : style);
+    }
+
+    /** The decimal mark that a pattern of numbers gives, as a style. */
+    static NumberStyle style(String pattern, NumberStyle otherwise) {
+        Matcher parts = NUMBER_PATTERN.matcher(pattern);
+        if (!parts.matches()) {
+            return otherwise;
+        }
+        String mark = parts.group("mark");
+        String separator = parts.group("separator");
+        if (",".equals(mark) || ".".equals(separator)) {
+            return NumberStyle.COMMA;
+        }
+        return mark != null || ",".equals(separator) ? NumberStyle.POINT : otherwise;
     }
 
     /** A minus may stand before the prefix or after it. */

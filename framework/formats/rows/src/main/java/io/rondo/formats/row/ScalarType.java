@@ -127,6 +127,11 @@ public final class ScalarType implements ColumnType {
         return pattern;
     }
 
+    /** The style of the values as text: that which the {@link #pattern} gives, or else that of their file. */
+    public NumberStyle numberStyle(NumberStyle ofFile) {
+        return pattern.isEmpty() ? ofFile : DeclaredForms.style(pattern, ofFile);
+    }
+
     @Override
     public boolean nullable() {
         return !declared.isPrimitive();
