@@ -131,6 +131,7 @@ class SpellingsTest {
                 .forEach((style, value) -> assertEquals(value, type("count").parse("12.000", style)));
         assertEquals(12_500L, type("count").parse("12.500", SEMICOLONS));
         assertTrue(refusal("real", "1.5", COMMA).getMessage().contains("decimal mark is a comma"));
+        assertTrue(refusal("count", "1,200", COMMA).getMessage().contains("decimal mark is a comma"));
         assertEquals(COMMA, NumberStyle.shownBy(Arrays.asList("1.234", null, "NA", "7", "0,125"), SEMICOLONS));
         assertEquals(POINT, NumberStyle.shownBy(List.of("1,234", "12.50"), USUAL));
         assertEquals(USUAL, NumberStyle.shownBy(List.of("1.5", "2,5"), USUAL));
@@ -159,9 +160,9 @@ class SpellingsTest {
                 format.output(),
                 Typed.class,
                 List.of(
-                        new Typed("9 Jul 2023", "yes", "new", "NA", "1,200"),
+                        new Typed("9 Jul 2023", "yes", "new", "NA", "1 200"),
                         new Typed(null, "No", null, "12,50", null),
-                        new Typed("NA", "yes", "new", "NA", "1,200")));
+                        new Typed("NA", "yes", "new", "NA", "1 200")));
         assertEquals(
                 List.of(
                         new Order(DAY, true, State.NEW, null, 1200L),

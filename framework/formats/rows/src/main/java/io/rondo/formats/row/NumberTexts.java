@@ -42,7 +42,8 @@ final class NumberTexts {
             UnfitText.require(withPoint != null, "The decimal mark is a point here. " + CHOICE);
             return withPoint;
         } else if (style == NumberStyle.COMMA) {
-            UnfitText.require(withComma != null, "The decimal mark is a comma here. " + CHOICE);
+            boolean meantAsGroup = whole && withPoint != null && text.indexOf(',') >= 0 && !text.endsWith("000");
+            UnfitText.require(withComma != null && !meantAsGroup, "The decimal mark is a comma here. " + CHOICE);
             return withComma;
         } else if (withPoint == null || withComma == null || withPoint.equals(withComma)) {
             return withPoint != null ? withPoint : withComma;
