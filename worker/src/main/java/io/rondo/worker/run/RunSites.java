@@ -73,7 +73,8 @@ public final class RunSites {
     boolean allExist(List<OutputTarget> outputs) {
         try {
             for (OutputTarget output : outputs) {
-                if (RunRecord.isDirectory(output) && storage(output.uri()).stat(output.uri()).isEmpty()) {
+                if (RunRecord.isDirectory(output)
+                        && storage(output.uri()).stat(output.uri()).isEmpty()) {
                     return false;
                 }
             }
