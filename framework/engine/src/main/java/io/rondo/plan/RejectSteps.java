@@ -8,7 +8,6 @@ import io.rondo.api.Reject;
 import io.rondo.api.RejectLimit;
 import io.rondo.api.WithRejects;
 import io.rondo.base.config.SettingKey;
-import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
@@ -17,8 +16,7 @@ import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
-import io.rondo.plan.reject.Entry;
-import io.rondo.plan.reject.Place;
+import io.rondo.plan.reject.RejectCodecs;
 import io.rondo.plan.reject.RejectLines;
 import io.rondo.plan.reject.RejectTally;
 import io.rondo.plan.reject.RejectTap;
@@ -168,12 +166,7 @@ final class RejectSteps {
                     plan, plan.add(VERB, List.of(), ids, new Action.Union(), Flow.INTERNAL), Flow.Keys.SCATTERED);
         }
         ShuffleFormat format = new ShuffleFormat(
-                Codecs.key(DataType.of(Place.class)),
-                Codecs.value(DataType.of(Entry.class)),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                1);
+                RejectCodecs.places(), RejectCodecs.entries(), Optional.empty(), Optional.empty(), false, 1);
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(
                         VERB,

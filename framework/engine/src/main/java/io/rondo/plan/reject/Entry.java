@@ -6,7 +6,7 @@ package io.rondo.plan.reject;
  * @param line a reject's line within its slice; at an end, the lines of the slice
  * @param rows at an end, the rows or records that count for a share
  */
-public record Entry(long line, long rows, String text, String column, String reason) {
+record Entry(long line, long rows, String text, String column, String reason) {
     static Entry ofEnd(long lines, long rows) {
         return new Entry(lines, rows, null, null, null);
     }

@@ -8,7 +8,7 @@ package io.rondo.plan.reject;
  * @param position grows with each row of the slice
  * @param tap tells apart the inputs that share the shuffle
  */
-public record Place(String file, long slice, long position, int tap) {
+record Place(String file, long slice, long position, int tap) {
     static final String NO_FILE = "";
     static final long END = Long.MAX_VALUE;
 

@@ -7,18 +7,26 @@ import io.rondo.api.io.RecordWriter;
 import io.rondo.base.text.Json;
 import io.rondo.plan.format.TextValues;
 import java.io.IOException;
+import java.util.Objects;
 
 /** Writes rejects as JSON, one object a line. That keeps any text of a row, and no spreadsheet evaluates it. */
 public final class RejectLines implements OutputFormat<Object, Reject> {
     @Override
-    public RecordWriter<Object, Reject> open(OutputFile file) {
-        RecordWriter<Object, String> lines = new TextValues<Object, String>().open(file);
+    public RecordWriter<Object, Reject> open(OutputFile part) {
+        RecordWriter<Object, String> lines = new TextValues<Object, String>().open(part);
         return new RecordWriter<>() {
+            private String file;
+            private String quotedFile = "null";
+
             @Override
             public void write(Object key, Reject reject) throws IOException {
+                if (!Objects.equals(reject.file(), file)) {
+                    file = reject.file();
+                    quotedFile = Json.quote(file);
+                }
                 lines.write(
                         null,
-                        "{\"file\":" + Json.quote(reject.file()) + ",\"line\":" + reject.line() + ",\"text\":"
+                        "{\"file\":" + quotedFile + ",\"line\":" + reject.line() + ",\"text\":"
                                 + Json.quote(reject.text()) + ",\"column\":" + Json.quote(reject.column())
                                 + ",\"reason\":" + Json.quote(reject.reason()) + "}");
             }

@@ -23,7 +23,7 @@ public final class RejectTap {
         this.limit = limit;
     }
 
-    /** @param shuffle takes a {@link Place} and an {@link Entry} */
+    /** @param shuffle takes the records of {@link RejectCodecs} */
     public void connect(Emitter<Object, Object> shuffle) {
         out = shuffle;
     }

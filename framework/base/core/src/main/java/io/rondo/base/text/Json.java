@@ -1,6 +1,6 @@
 package io.rondo.base.text;
 
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.Map;
 
 /** Writes JSON (RFC 8259). */
@@ -46,17 +46,23 @@ public final class Json {
         if (value == null) {
             return "null";
         }
-        StringBuilder text = new StringBuilder("\"");
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c == '"' || c == '\\') {
-                text.append('\\').append(c);
-            } else if (c < ' ' || Character.isSurrogate(c)) {
-                text.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                text.append(c);
+        StringBuilder text = new StringBuilder(value.length() + 2).append('"');
+        int copied = 0;
+        for (int at; (at = nextToEscape(value, copied)) < value.length(); copied = at + 1) {
+            char c = value.charAt(at);
+            text.append(value, copied, at)
+                    .append(c == '"' || c == '\\' ? "\\" + c : "\\u" + HexFormat.of().toHexDigits(c));
+        }
+        return text.append(value.substring(copied)).append('"').toString();
+    }
+
+    private static int nextToEscape(String value, int from) {
+        for (int at = from; at < value.length(); at++) {
+            char c = value.charAt(at);
+            if (c == '"' || c == '\\' || c < ' ' || Character.isSurrogate(c)) {
+                return at;
             }
         }
-        return text.append('"').toString();
+        return value.length();
     }
 }

@@ -175,10 +175,10 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
                     throw failure(fatal);
                 }
                 checked.set(field);
-                left = withoutBad(rows, left);
             }
         }
-        if (constructs && left > 0) {
+        if (constructs) {
+            left = withoutBad(rows, left);
             construct(rows, left);
         }
         return withoutBad(rows, left);

@@ -1,0 +1,126 @@
+package io.rondo.plan.reject;
+
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.Utf8;
+import io.rondo.plan.codec.Codec;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The codecs of the shuffle of rejects, each for one thread. The general codec of records would do, but compiling it
+ * delays the loops of the job's own steps.
+ */
+public final class RejectCodecs {
+    private RejectCodecs() {}
+
+    public static Codec<Object> places() {
+        return new Places();
+    }
+
+    public static Codec<Object> entries() {
+        return new Entries();
+    }
+
+    /** The file's name, a zero, and the numbers. None is negative, so their big-endian bytes sort as they do. */
+    private static final class Places implements Codec<Object> {
+        private static final int NUMBERS = 2 * Long.BYTES + Integer.BYTES;
+
+        /** The last file, and its bytes up to the zero. */
+        private String file = Place.NO_FILE;
+
+        private byte[] name = {0};
+
+        @Override
+        public void write(Object value, ByteOutput out) {
+            Place place = (Place) value;
+            if (!place.file().equals(file)) {
+                remember(place.file());
+            }
+            out.write(name, 0, name.length);
+            ByteBuffer numbers = ByteBuffer.allocate(NUMBERS)
+                    .putLong(place.slice())
+                    .putLong(place.position())
+                    .putInt(place.tap());
+            out.write(numbers.array(), 0, NUMBERS);
+        }
+
+        private void remember(String another) {
+            ByteOutput bytes = new ByteOutput(another.length() + 1);
+            Utf8.encode(another, bytes);
+            bytes.writeByte(0);
+            file = another;
+            name = Arrays.copyOf(bytes.bytes, bytes.position);
+        }
+
+        @Override
+        public Object read(ByteInput in) {
+            int numbersAt = in.limit - NUMBERS;
+            if (!Arrays.equals(in.bytes, in.position, numbersAt, name, 0, name.length)) {
+                remember(Utf8.decode(in.bytes, in.position, numbersAt - 1 - in.position));
+            }
+            in.position = in.limit;
+            ByteBuffer numbers = ByteBuffer.wrap(in.bytes, numbersAt, NUMBERS);
+            return new Place(file, numbers.getLong(), numbers.getLong(), numbers.getInt());
+        }
+
+        @Override
+        public boolean ordered() {
+            return true;
+        }
+
+        @Override
+        public String name() {
+            return "place of a reject";
+        }
+    }
+
+    /** The numbers, and each text after its length plus one; null has 0. */
+    private static final class Entries implements Codec<Object> {
+        private static final int NUMBERS = 2 * Long.BYTES;
+
+        private final ByteOutput scratch = new ByteOutput(256);
+
+        @Override
+        public void write(Object value, ByteOutput out) {
+            Entry entry = (Entry) value;
+            ByteBuffer numbers =
+                    ByteBuffer.allocate(NUMBERS).putLong(entry.line()).putLong(entry.rows());
+            out.write(numbers.array(), 0, NUMBERS);
+            for (String text : new String[] {entry.text(), entry.column(), entry.reason()}) {
+                scratch.position = 0;
+                if (text != null) {
+                    Utf8.encode(text, scratch);
+                }
+                out.writeLength(text == null ? 0 : scratch.position + 1);
+                out.write(scratch.bytes, 0, scratch.position);
+            }
+        }
+
+        @Override
+        public Object read(ByteInput in) {
+            ByteBuffer numbers = ByteBuffer.wrap(in.bytes, in.position, NUMBERS);
+            in.position += NUMBERS;
+            return new Entry(numbers.getLong(), numbers.getLong(), text(in), text(in), text(in));
+        }
+
+        private static String text(ByteInput in) {
+            int length = in.readLength() - 1;
+            if (length < 0) {
+                return null;
+            }
+            in.position += length;
+            return Utf8.decode(in.bytes, in.position - length, length);
+        }
+
+        @Override
+        public boolean ordered() {
+            return false;
+        }
+
+        @Override
+        public String name() {
+            return "reject";
+        }
+    }
+}
