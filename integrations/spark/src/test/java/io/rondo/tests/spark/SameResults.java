@@ -8,6 +8,7 @@ import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.Range;
+import io.rondo.api.Reject;
 import io.rondo.api.Text;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
@@ -47,6 +48,7 @@ final class SameResults implements Workflow {
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
         recordsGoToTheirDirectories(jobs);
+        badRowsAreSetAside(jobs);
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
@@ -143,6 +145,21 @@ final class SameResults implements Workflow {
     private static void recordsGoToTheirDirectories(Jobs jobs) throws Exception {
         jobs.run(plan -> rows(plan).map(Row::id).write(Text.table("viewfs:/data/divided"), id -> "id=" + id));
         require(List.of("1\t1"), jobs.collect(plan -> plan.read(Text.lines("divided/id=1"))));
+    }
+
+    private static void badRowsAreSetAside(Jobs jobs) throws Exception {
+        Files.writeString(Path.of("ids.csv"), "id,name\n" + "1,a name\n".repeat(2000) + "two,b\n");
+        Jobs cut = jobs.setting("rondo.split-size", "8k").setting("rondo.batch-threshold", "0");
+        JobResult result = cut.setting("rondo.rejects", "bad-ids")
+                .run(plan -> plan.read(Csv.rows("ids.csv", Row.class))
+                        .groupBy(Row::name)
+                        .count()
+                        .write(Text.table("good-ids")));
+        require(1L, result.counter("rondo", "rejected-rows"));
+        require(
+                List.of("2002 two,b"),
+                jobs.collect(plan -> plan.read(Json.rows("bad-ids", Reject.class))
+                        .map(reject -> reject.line() + " " + reject.text())));
     }
 
     private static void refused(String code, Jobs jobs, PortableProgram program) throws InterruptedException {

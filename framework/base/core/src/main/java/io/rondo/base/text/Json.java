@@ -51,7 +51,10 @@ public final class Json {
         for (int at; (at = nextToEscape(value, copied)) < value.length(); copied = at + 1) {
             char c = value.charAt(at);
             text.append(value, copied, at)
-                    .append(c == '"' || c == '\\' ? "\\" + c : "\\u" + HexFormat.of().toHexDigits(c));
+                    .append(
+                            c == '"' || c == '\\'
+                                    ? "\\" + c
+                                    : "\\u" + HexFormat.of().toHexDigits(c));
         }
         return text.append(value.substring(copied)).append('"').toString();
     }
