@@ -15,7 +15,6 @@ import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.plan.codec.DataType;
-import io.rondo.plan.format.Configurable;
 import io.rondo.plan.format.GeneratedRecords;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Call;
@@ -124,7 +123,7 @@ final class PlanRecorder implements Plan {
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");
         }
-        return new InputPlan<>(Configurable.apply(files, settings), Optional.of(new TappedInput()));
+        return new InputPlan<>(InputPlan.configured(files, settings), Optional.of(new TappedInput()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.rondo.plan.format;
 
-import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
 import java.util.Map;
 
@@ -12,11 +11,4 @@ public interface Configurable<K, V> extends InputFormat<K, V> {
      * @throws io.rondo.api.IllegalPlan if a setting cannot be used
      */
     InputFormat<K, V> configured(Map<String, String> settings);
-
-    /** An input as a job with these settings reads it. */
-    static <K, V> Input<K, V> apply(Input<K, V> input, Map<String, String> settings) {
-        return input.format() instanceof Configurable<K, V> format
-                ? new Input<>(input.paths(), format.configured(settings), input.keyType(), input.valueType())
-                : input;
-    }
 }

@@ -7,7 +7,6 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
-import io.rondo.plan.format.Configurable;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.storage.Storage;
@@ -39,7 +38,7 @@ public final class SideInputs {
             }
         }
         return (RecordReader<K, V>) SplitReader.of(
-                new InputPlan<>(Configurable.apply(input, settings)),
+                new InputPlan<>(InputPlan.configured(input, settings)),
                 new InputSplit(0, slices),
                 slice -> new ReportingFile(storages.apply(slice.uri()).open(slice), progress));
     }

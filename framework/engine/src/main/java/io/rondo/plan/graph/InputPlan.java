@@ -4,8 +4,10 @@ import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Source;
+import io.rondo.plan.format.Configurable;
 import io.rondo.plan.reject.TappedInput;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +19,13 @@ import java.util.Optional;
 public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped) {
     public InputPlan(Origin<K, V> origin) {
         this(origin, Optional.empty());
+    }
+
+    /** Files as a job with these settings reads them. */
+    public static <K, V> Input<K, V> configured(Input<K, V> input, Map<String, String> settings) {
+        return input.format() instanceof Configurable<K, V> format
+                ? new Input<>(input.paths(), format.configured(settings), input.keyType(), input.valueType())
+                : input;
     }
 
     /** Empty if it reads a source. */

@@ -284,7 +284,8 @@ class CsvDialectsTest {
     }
 
     private static <R> Input<Long, R> configured(Input<Long, R> input, String setting) {
-        return Configurable.apply(input, Map.of("rondo.csv", setting));
+        var format = ((Configurable<Long, R>) input.format()).configured(Map.of("rondo.csv", setting));
+        return new Input<>(input.paths(), format, input.keyType(), input.valueType());
     }
 
     private static <R> void assertRead(List<R> expected, MemoryFile file, Input<Long, R> input) throws IOException {
