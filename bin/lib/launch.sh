@@ -284,6 +284,7 @@ memory_limits() { # as above
 
 # Every JVM gets these, and every Java from 17 on accepts them; why these, see JvmFlags.java.
 quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xlog:disable '-Xlog:all=error,cds*=off:stderr')
+if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
 
 engine_flags() { # heap in MiB; why these, see JvmFlags.java
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.

@@ -1,6 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.LogProtocol.LogEnd;
@@ -16,7 +15,6 @@ import java.util.TreeMap;
 final class LogPrinter {
     private final PrintStream out;
     private final Form form;
-    private final boolean terminal;
     private final Map<AttemptId, ByteArrayOutputStream> begun = new TreeMap<>();
 
     enum Form {
@@ -28,17 +26,13 @@ final class LogPrinter {
         JSON
     }
 
-    /**
-     * @param terminal whether control characters are escaped, since a job must not steer an administrator's terminal
-     */
-    LogPrinter(PrintStream out, Form form, boolean terminal) {
+    LogPrinter(PrintStream out, Form form) {
         this.out = out;
         this.form = form;
-        this.terminal = terminal;
     }
 
     void print(LogPiece piece) {
-        if (form == Form.PLAIN && !terminal) {
+        if (form == Form.PLAIN) {
             out.writeBytes(piece.bytes());
             return;
         }
@@ -75,11 +69,8 @@ final class LogPrinter {
 
     private String format(String attempt, ByteArrayOutputStream bytes) {
         String line = bytes.toString(StandardCharsets.UTF_8);
-        String shown = terminal ? ControlCharacters.escaped(line) : line;
-        return switch (form) {
-            case PLAIN -> shown + "\n";
-            case NAMED -> attempt + " | " + shown + "\n";
-            case JSON -> new JsonObject().with("attempt", attempt).with("line", line) + "\n";
-        };
+        return form == Form.JSON
+                ? new JsonObject().with("attempt", attempt).with("line", line) + "\n"
+                : attempt + " | " + line + "\n";
     }
 }

@@ -39,7 +39,6 @@ final class LogsAction {
     private boolean any;
 
     /** @param words JOB, and perhaps the name of an attempt, a task or a stage, also in the form JOB/NAME */
-    @SuppressWarnings("SystemConsoleNull") // Java 17 has no other test, and a wrong answer only escapes too much
     LogsAction(JobClient jobs, List<String> words, boolean json, PrintStream out) {
         String last = words.get(words.size() - 1);
         this.jobs = jobs;
@@ -49,8 +48,7 @@ final class LogsAction {
         this.single = name.split("-", -1).length == 3;
         this.printer = new LogPrinter(
                 out,
-                json ? LogPrinter.Form.JSON : single ? LogPrinter.Form.PLAIN : LogPrinter.Form.NAMED,
-                System.console() != null);
+                json ? LogPrinter.Form.JSON : single ? LogPrinter.Form.PLAIN : LogPrinter.Form.NAMED);
     }
 
     static Option followOption() {

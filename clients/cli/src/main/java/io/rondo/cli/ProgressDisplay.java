@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -35,6 +36,7 @@ final class ProgressDisplay {
     /** What the last line said that the job waits for; null if nothing. */
     private JobWait.Reason lastReason;
 
+    /** @param out passes control characters, so all text is escaped here */
     ProgressDisplay(PrintStream out, boolean terminal, boolean quiet) {
         this.out = out;
         this.terminal = terminal;
@@ -49,7 +51,7 @@ final class ProgressDisplay {
         if (quiet) {
             return;
         }
-        String wait = notice.lasting(status.waiting(), nanos);
+        String wait = ControlCharacters.escaped(notice.lasting(status.waiting(), nanos));
         if (terminal) {
             String moving = bars(status) + throughput.since(status, nanos);
             // A line that wraps cannot be written over, so percentages replace the bars beside a wait.
@@ -59,7 +61,7 @@ final class ProgressDisplay {
         } else {
             line(status, wait);
         }
-        String note = status.note() == null ? "" : status.note();
+        String note = status.note() == null ? "" : ControlCharacters.escapedLines(status.note());
         if (!note.isEmpty() && !note.equals(lastNote)) {
             out.println((terminal ? "\n" : "") + note);
         }
@@ -96,7 +98,7 @@ final class ProgressDisplay {
         for (StageStatus stage : ShownStages.current(status)) {
             parts.add(stage.name() + " " + percent(stage.progress()) + "%");
         }
-        return status.job() + " " + word(status.state()) + ": " + String.join(", ", parts);
+        return ControlCharacters.escaped(status.job() + " " + word(status.state()) + ": " + String.join(", ", parts));
     }
 
     private static String bars(JobStatus status) {
@@ -106,7 +108,7 @@ final class ProgressDisplay {
         }
         ShownStages.current(status)
                 .forEach(stage -> bar(text.append("  ").append(stage.name()).append(' '), stage.progress()));
-        return text.toString();
+        return ControlCharacters.escaped(text.toString());
     }
 
     private static void bar(StringBuilder text, StageProgress stage) {

@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.text.Terminal;
 import io.rondo.client.JobFailed;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.ForwardingEngine;
@@ -56,7 +57,7 @@ final class ReportingEngine extends ForwardingEngine {
             running.put(
                     job,
                     new Running(
-                            new ProgressDisplay(System.err, System.getenv("RONDO_TERMINAL") != null, quiet), lasting));
+                            new ProgressDisplay(Terminal.rawErrors(), System.getenv("RONDO_TERMINAL") != null, quiet), lasting));
             return job;
         });
     }

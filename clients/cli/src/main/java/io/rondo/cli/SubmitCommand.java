@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.text.ShellWords;
 import io.rondo.cli.source.ProgramPacker;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
@@ -241,7 +242,7 @@ public final class SubmitCommand extends Command {
             if (word.matches("-D(.+=.*)?")
                     || (word.startsWith("--") && options().hasLongOption(word.replaceFirst("=.*", "")))) {
                 throw new UsageException(
-                        "Options of bin/submit stand before the program: bin/submit " + word + " …", null);
+                        "Options of bin/submit stand before the program: bin/submit " + ShellWords.quoted(word) + " …", null);
             }
         }
     }

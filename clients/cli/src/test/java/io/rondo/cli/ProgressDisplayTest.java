@@ -22,6 +22,10 @@ class ProgressDisplayTest {
 
     /** What is printed for the same status once a second. */
     private static String shown(JobWait.Reason reason, boolean terminal, int times) {
+        return shown("map", "", reason, terminal, times);
+    }
+
+    private static String shown(String stage, String note, JobWait.Reason reason, boolean terminal, int times) {
         StageProgress maps = new StageProgress(1, 0, 0, 0);
         JobStatus status = new JobStatus(
                 "j1-1",
@@ -34,9 +38,9 @@ class ProgressDisplayTest {
                 maps,
                 new StageProgress(0, 0, 0, 1),
                 null,
-                "",
+                note,
                 Map.of(),
-                List.of(new StageStatus("map", "", maps, false)),
+                List.of(new StageStatus(stage, "", maps, false)),
                 "",
                 new JobWait(reason, 1, "slots: user.ann uses 6 of 6"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -60,5 +64,14 @@ class ProgressDisplayTest {
     void aMomentAndTheJobsOwnTasksAreNotWorthAWord() {
         assertFalse(shown(JobWait.Reason.NO_WORKERS, true, 1).contains("waits"));
         assertFalse(shown(JobWait.Reason.OWN_TASKS, true, 5).contains("waits"));
+    }
+
+    @Test
+    void namesAndNotesDoNotSteerTheTerminal() {
+        for (boolean terminal : new boolean[] {false, true}) {
+            String text = shown("a\033[2J", "b\033[2J", JobWait.Reason.values()[0], terminal, 10);
+            assertFalse(text.contains("\033[2J"), text);
+            assertTrue(text.contains("a\\u001b[2J") && text.contains("b\\u001b[2J"), text);
+        }
     }
 }

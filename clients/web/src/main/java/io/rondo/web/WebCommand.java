@@ -7,6 +7,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.text.ShellWords;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
 import java.io.IOException;
@@ -58,7 +59,7 @@ public final class WebCommand extends DaemonCommand {
         WebService web = new WebService(bind(line, settings), settings, closer);
         if (!web.token().isEmpty()) {
             Path file = leave(web.token(), web.address());
-            System.out.println("curl -H @" + file + " '" + web.url() + "webhdfs/v1/?op=LISTSTATUS'");
+            System.out.println("curl -H " + ShellWords.quoted("@" + file) + " " + ShellWords.quoted(web.url() + "webhdfs/v1/?op=LISTSTATUS"));
         }
         monitor(web.monitored());
         return web.url();

@@ -5,6 +5,7 @@ import io.rondo.api.Dataset;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.base.text.ShellWords;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.graph.JobPlan;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class Plans {
     private static void requireNoIgnoredOption(Program program, RecordedArguments words) {
         words.ignoredOption().ifPresent(option -> {
             throw new IllegalPlan("The program " + program.getClass().getSimpleName() + " does not use its argument "
-                    + option + ". Options of bin/submit stand before the program: bin/submit " + option + " …");
+                    + option + ". Options of bin/submit stand before the program: bin/submit " + ShellWords.quoted(option) + " …");
         });
     }
 
@@ -127,7 +128,8 @@ public final class Plans {
         Stream<String> outputs = plan.outputPaths().stream();
         Stream.concat(inputs, outputs).filter(words::isOption).findFirst().ifPresent(path -> {
             throw new IllegalPlan("The program uses its argument " + path + " as a path. Options of bin/submit stand"
-                    + " before the program: bin/submit " + path + " …; a file of this name is written ./" + path + ".");
+                    + " before the program: bin/submit " + ShellWords.quoted(path) + " …; a file of this name is written "
+ + ShellWords.path(path) + ".");
         });
     }
 

@@ -6,6 +6,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.text.ShellWords;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
 import io.rondo.command.SettingOptions;
@@ -118,7 +119,7 @@ public final class MiniClusterCommand extends DaemonCommand {
             cluster.webSettings().forEach(webSettings::putIfAbsent);
             if (Authority.exists(cluster.authority())) {
                 System.out.println(
-                        "Bundles for other people: bin/secrets --authority " + cluster.authority() + " user NAME");
+                        "Bundles for other people: bin/secrets --authority " + ShellWords.path(cluster.authority()) + " user NAME");
             }
             cluster.processes().forEach((name, process) -> System.out.println(name + " pid " + process.pid()));
             new TreeMap<>(cluster.processes()).forEach((name, process) -> {
@@ -138,8 +139,9 @@ public final class MiniClusterCommand extends DaemonCommand {
             System.out.println("Metrics at " + metricsUrl());
         }
         logFile.ifPresent(file -> System.out.println("Log in " + file));
-        System.out.println("The cluster runs. Try:\n  bin/fs --cluster " + addresses + " -ls /\n  bin/submit --cluster "
-                + addresses + " examples pi 4 100000 rondo:/pi\n  bin/jobs --cluster " + addresses + " list"
+        String option = "--cluster " + ShellWords.quoted(addresses);
+        System.out.println("The cluster runs. Try:\n  bin/fs " + option + " -ls /\n  bin/submit " + option
+                + " examples pi 4 100000 rondo:/pi\n  bin/jobs " + option + " list"
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
         return addresses;
     }

@@ -6,6 +6,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.PagedSnapshot;
 import io.rondo.base.leader.SnapshotStore;
+import io.rondo.base.text.ShellWords;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.io.BufferedInputStream;
@@ -96,7 +97,7 @@ public final class NamespaceExport {
         } catch (RondoException e) {
             if (!e.is(ErrorCode.NO_SUCH_PATH)) { // otherwise another export has dropped it
                 warnings.accept("The snapshot of an earlier export stays, and keeps the space of removed files. "
-                        + e.getMessage() + " Then export again, or run bin/fs -deleteSnapshot / " + snapshot + ".");
+                        + e.getMessage() + " Then export again, or run bin/fs -deleteSnapshot / " + ShellWords.quoted(snapshot) + ".");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.rondo.dfs.hadoop;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.text.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ public final class FsCommand {
     private FsCommand() {}
 
     public static void main(String[] args) {
+        Terminal.guard();
         System.exit(execute(args));
     }
 

@@ -6,7 +6,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.ShellWords;
 import io.rondo.base.text.SpellingSuggestion;
+import io.rondo.base.text.Terminal;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -93,6 +95,7 @@ public abstract class Command {
             System.setOut(new PrintStream(
                     new FileOutputStream(InheritedDescriptor.of(results)), true, StandardCharsets.UTF_8));
         }
+        Terminal.guard();
         System.exit(execute(args).number());
     }
 
@@ -243,7 +246,7 @@ public abstract class Command {
     private static String suggestion(Options options, String unknown) {
         String bare = unknown.replaceFirst("^-+", "").replaceFirst("=.*", "");
         if (bare.startsWith("rondo.")) {
-            return ". Settings are given as -D " + bare + "=VALUE.";
+            return ". Settings are given as -D " + ShellWords.quoted(bare) + "=VALUE.";
         }
         List<String> known = options.getOptions().stream()
                 .map(Option::getLongOpt)

@@ -3,6 +3,7 @@ package io.rondo.engine.planner;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.text.ShellWords;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -44,12 +45,13 @@ public record PathResolution(boolean local, List<Address> masters) {
             return stripSlash(withoutHost(path.substring(0, colon).toLowerCase(Locale.ROOT) + path.substring(colon)));
         }
         if (!local) {
+            String stored = ShellWords.quoted("rondo:/" + name(path));
             throw RondoException.user(
                     "path-local",
                     "The path " + path
                             + " is a file of this machine, which the cluster's workers do not see. Put an input"
-                            + " into the store with: bin/fs -put " + path + " rondo:/" + name(path)
-                            + " and use rondo:/" + name(path)
+                            + " into the store with: bin/fs -put " + ShellWords.path(path) + " " + stored
+                            + " and use " + stored
                             + ", or write file:/… for a directory that every worker sees.");
         }
         return stripSlash(Path.of(path).toAbsolutePath().normalize().toUri().toString());
@@ -85,7 +87,7 @@ public record PathResolution(boolean local, List<Address> masters) {
                     "other-cluster",
                     "The path " + uri + " is on the cluster " + host + ", and the job runs "
                             + (masters.isEmpty() ? "in this process" : "on " + masters)
-                            + ". Run it there with --cluster " + host + ", or copy the data with bin/fs -cp.");
+                            + ". Run it there with --cluster " + ShellWords.quoted(host) + ", or copy the data with bin/fs -cp.");
         }
         return "rondo:" + rest;
     }

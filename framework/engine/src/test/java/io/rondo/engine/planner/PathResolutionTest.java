@@ -2,6 +2,7 @@ package io.rondo.engine.planner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
@@ -63,5 +64,11 @@ class PathResolutionTest {
     @CsvSource({"log:12.txt", "2024-01-01T10:00.log", "a b", "100%", "é", "a%20b", "s3:x", "a+b:c"})
     void namesThatLookLikeUrisAreFiles(String name) {
         assertEquals(Path.of(name).toAbsolutePath().toUri().toString(), HERE.uri(name));
+    }
+
+    @Test
+    void theCommandThatPutsALocalFileIntoTheStoreCanBePasted() {
+        String message = assertThrows(RondoException.class, () -> CLUSTER.uri("-my notes;.txt")).getMessage();
+        assertTrue(message.contains("bin/fs -put './-my notes;.txt' 'rondo:/-my notes;.txt' and use"), message);
     }
 }

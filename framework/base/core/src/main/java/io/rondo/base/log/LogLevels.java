@@ -18,14 +18,15 @@ record LogLevels(Map<String, LogLevel> byName) {
         "io.grpc=error",
         "io.netty=error",
         "io.prometheus=warn",
-        "org.apache.avro=warn",
-        "org.apache.parquet=warn",
         "org.apache.commons=warn",
         "org.eclipse.jetty=warn",
         "org.apache.hadoop=error",
         "BlockStateChange=error",
         "org.apache.curator=off",
         "org.apache.zookeeper=error",
+        // These two warn of what they then handle: an unknown logical type, and the statistics of an old writer.
+        "org.apache.avro=error",
+        "org.apache.parquet=error",
         // These two log each connection of a stranger as an error.
         "org.apache.zookeeper.server.NettyServerCnxnFactory=off",
         "org.apache.zookeeper.server.quorum.LearnerHandler=off",

@@ -2,6 +2,7 @@ package io.rondo.base.security;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Principal;
+import io.rondo.base.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
@@ -173,7 +174,7 @@ public final class Certificates {
             throw RondoException.user(
                     "bad-secrets",
                     "The certificate " + current.own() + " is for the hosts " + hosts + ", but rondo.bind is "
-                            + bindHost + ". Set it to one of them, or make a bundle with bin/secrets daemon " + bindHost
+                            + bindHost + ". Set it to one of them, or make a bundle with bin/secrets daemon " + ShellWords.quoted(bindHost)
                             + ".");
         }
         return bindHost;

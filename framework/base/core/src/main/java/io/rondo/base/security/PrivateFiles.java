@@ -1,6 +1,7 @@
 package io.rondo.base.security;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.base.text.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ public final class PrivateFiles {
         if (!Collections.disjoint(permissions, ownedByRoot ? FOR_OTHERS : FOR_GROUP_AND_OTHERS)) {
             throw new IOException("other users have access to " + file.getFileName() + " ("
                     + PosixFilePermissions.toString(permissions) + "). Close all of them with chmod -R go= "
-                    + file.getParent());
+                    + ShellWords.path(file.toAbsolutePath().getParent()));
         }
         return Files.readString(file);
     }

@@ -119,4 +119,10 @@ class ProcessLogTest {
         assertEquals(10, directory.toFile().list().length);
         assertTrue(Files.readString(directory.resolve("test-0.0.log")).endsWith("line 2999\n"));
     }
+
+    @Test
+    void theLibrariesOfFormatsDoNotWarnOfWhatTheyHandle() {
+        assertEquals(LogLevel.ERROR, LogLevels.DEFAULTS.of("org.apache.parquet.CorruptStatistics"));
+        assertEquals(LogLevel.ERROR, LogLevels.DEFAULTS.of("org.apache.avro.LogicalTypes"));
+    }
 }

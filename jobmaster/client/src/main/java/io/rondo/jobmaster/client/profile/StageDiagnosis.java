@@ -6,6 +6,7 @@ import static io.rondo.base.text.Quantities.decimal;
 import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
 
+import io.rondo.base.text.ShellWords;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -91,7 +92,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                                 + duration(pace.medianMillis()) + " instead of " + duration(pace.expectedMillis())
                                 + ", over " + count(pace.attempts(), "attempt") + ".",
                         "Check the load and the disks of its machine. Until it is mended, take it out with bin/jobs drain "
-                                + pace.worker() + "."));
+                                + ShellWords.quoted(pace.worker()) + "."));
     }
 
     private Optional<Finding> onlyPartition() {
