@@ -5,6 +5,8 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A database whose tables a job reads and writes as records. Components are matched with columns by name, as in files;
@@ -15,7 +17,7 @@ import java.util.concurrent.Callable;
  * plan.read(shop.rows("orders", "id", Order.class)).map(Sale::of).write(shop.table("sales", Sale.class));
  * }</pre>
  *
- * <p>Names of tables and keys are SQL, and go into statements as they are. They must not come from untrusted input.
+ * <p>Names of tables and keys are SQL, and go into statements as they are. Other text must pass {@link #quoted}.
  */
 public final class Jdbc {
     private final Database database;
@@ -55,6 +57,19 @@ public final class Jdbc {
                     + ". Give what SELECT pg_export_snapshot() returns in PostgreSQL.");
         }
         return new Jdbc(new Database(database.url(), database.password(), Optional.of(id)));
+    }
+
+    /**
+     * The SQL for a table or key whose name is text, such as {@code quoted("order items")}. It names one thing whatever
+     * it holds, and case counts. MySQL and MariaDB get backticks, all others the standard's double quotes.
+     *
+     * @param more further parts of a qualified name: {@code quoted("shop", "orders")}
+     * @throws IllegalPlan if a part is empty, or has a character that quotes may not make harmless
+     */
+    public String quoted(String name, String... more) {
+        return Stream.concat(Stream.of(name), Stream.of(more))
+                .map(database.url()::quoted)
+                .collect(Collectors.joining("."));
     }
 
     /**

@@ -35,6 +35,16 @@ record JdbcUrl(String text) {
         return text.startsWith("jdbc:postgresql:");
     }
 
+    /** One identifier in this database's quotes. Some databases take a backslash within them for an escape. */
+    String quoted(String name) {
+        if (name.isEmpty() || name.contains("\0") || name.contains("\\") && !isPostgres()) {
+            throw new IllegalPlan("The name '" + name + "' cannot be quoted for " + this
+                    + ": it must not be empty or have a NUL, and only in PostgreSQL may it have a backslash.");
+        }
+        String quote = text.startsWith("jdbc:mysql:") || text.startsWith("jdbc:mariadb:") ? "`" : "\"";
+        return quote + name.replace(quote, quote + quote) + quote;
+    }
+
     /** PostgreSQL's driver logs URLs, so it gets passwords separately. */
     String forDriver() {
         return isPostgres() ? PASSWORD.matcher(text).replaceAll("") : text;

@@ -129,6 +129,23 @@ class JdbcTest {
         }
     }
 
+    public static final class CopyByNames implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Jdbc shop = Jdbc.database(args.get(0));
+            plan.read(shop.rows(shop.quoted(args.get(1)), shop.quoted("id"), Sale.class))
+                    .write(shop.table(shop.quoted(args.get(2)), Sale.class));
+        }
+    }
+
+    @Test
+    void aQuotedNameIsNoSql() {
+        sql("ALTER TABLE orders RENAME TO \"Order items?\"; ALTER TABLE sales RENAME TO \"a\"\"; $$ 'b' {c} --\\\"");
+        LocalJobRunner.run(TestJob.of(CopyByNames.class, url, "Order items?", "a\"; $$ 'b' {c} --\\"));
+        assertEquals(3000, count("\"a\"\"; $$ 'b' {c} --\\\""));
+        assertSays("does not exist", refusal(TestJob.of(CopyByNames.class, url, "(SELECT * FROM notes) x", "notes")));
+    }
+
     private TestJob copy(String out) {
         return TestJob.of(Copy.class, url, directory.resolve(out));
     }
