@@ -51,7 +51,7 @@ public final class FsCommand {
                         The commands, by Hadoop's -help:""");
                 words = List.of("-help");
             }
-            Configuration conf = new Configuration();
+            Configuration conf = SiteConfiguration.ofEnvironment();
             conf.set(SettingKey.CLUSTER.key(), cluster);
             conf.set("fs.defaultFS", StoreShell.STORE);
             conf.set(CompositeCrc.HDFS_MODE_KEY, CompositeCrc.HDFS_MODE); // so that -checksum and -cp compare with HDFS

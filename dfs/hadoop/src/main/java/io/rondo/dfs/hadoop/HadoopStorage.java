@@ -6,11 +6,15 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.net.UnknownHostException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.BlockLocation;
@@ -35,6 +39,12 @@ import org.apache.hadoop.security.UserGroupInformation;
 public final class HadoopStorage implements OutputStorage {
     private final String scheme;
     private final Configuration configuration;
+
+    /**
+     * By authority. Each context makes a file system of its own, which S3A closes when it is collected. So a context
+     * must stay reachable while it or one of its streams is in use.
+     */
+    private final Map<String, FileContext> contexts = new HashMap<>();
 
     /** Used by the service loader. */
     public HadoopStorage() {
@@ -62,7 +72,7 @@ public final class HadoopStorage implements OutputStorage {
 
     /** Loaded when it is needed, as that takes a third of a second. */
     private static final class Shared {
-        static final Configuration CONFIGURATION = new Configuration();
+        static final Configuration CONFIGURATION = SiteConfiguration.ofEnvironment();
 
         static {
             try {
@@ -75,14 +85,25 @@ public final class HadoopStorage implements OutputStorage {
     }
 
     private FileSystem system(Path path) throws IOException {
-        return FileSystem.get(path.toUri(), configuration());
+        try {
+            return FileSystem.get(path.toUri(), configuration());
+        } catch (IllegalArgumentException e) {
+            if (e.getCause() instanceof UnknownHostException) {
+                throw new IOException(
+                        path.toUri().getAuthority() + " is neither a known host nor a nameservice. Check the name, or"
+                                + " set HADOOP_CONF_DIR to the directory of the hdfs-site.xml that defines it",
+                        e);
+            }
+            throw new IOException("Hadoop refuses the address of " + path + ": " + e.getMessage(), e);
+        }
     }
 
     @Override
     public Optional<Entry> stat(String uri) throws IOException {
         Path path = new Path(uri);
+        FileSystem system = system(path);
         try {
-            return Optional.of(entry(system(path).getFileStatus(path)));
+            return Optional.of(entry(system.getFileStatus(path)));
         } catch (FileNotFoundException | IllegalArgumentException e) { // HDFS allows no colons, as in a list of URIs
             return Optional.empty();
         }
@@ -178,12 +199,10 @@ public final class HadoopStorage implements OutputStorage {
     @Override
     public OutputFile create(String uri) throws IOException {
         Path path = qualified(uri);
+        FileContext context = context(path);
         try {
-            return new HadoopOutputFile(context(path)
-                    .create(
-                            path,
-                            EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK),
-                            Options.CreateOpts.donotCreateParent()));
+            EnumSet<CreateFlag> flags = EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK);
+            return new HadoopOutputFile(context.create(path, flags, Options.CreateOpts.donotCreateParent()), context);
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException e) {
             throw new FileAlreadyExistsException(uri);
         }
@@ -192,10 +211,12 @@ public final class HadoopStorage implements OutputStorage {
     /** SYNC_BLOCK syncs each full block, and hsync the last one. */
     private static final class HadoopOutputFile implements OutputFile {
         private final FSDataOutputStream stream;
+        private final FileContext context;
         private boolean closed;
 
-        HadoopOutputFile(FSDataOutputStream stream) {
+        HadoopOutputFile(FSDataOutputStream stream, FileContext context) {
             this.stream = stream;
+            this.context = context;
         }
 
         @Override
@@ -209,6 +230,8 @@ public final class HadoopStorage implements OutputStorage {
                 closed = true;
                 try (stream) {
                     stream.hsync();
+                } finally {
+                    Reference.reachabilityFence(context);
                 }
             }
         }
@@ -231,6 +254,8 @@ public final class HadoopStorage implements OutputStorage {
                 throw new FileAlreadyExistsException(to, null, e.getMessage());
             }
             throw e;
+        } finally {
+            Reference.reachabilityFence(context);
         }
     }
 
@@ -250,7 +275,11 @@ public final class HadoopStorage implements OutputStorage {
         return path.makeQualified(system.getUri(), system.getWorkingDirectory());
     }
 
-    private FileContext context(Path path) throws IOException {
-        return FileContext.getFileContext(path.toUri(), configuration());
+    private synchronized FileContext context(Path path) throws IOException {
+        String authority = path.toUri().getAuthority();
+        if (!contexts.containsKey(authority)) {
+            contexts.put(authority, FileContext.getFileContext(path.toUri(), configuration()));
+        }
+        return contexts.get(authority);
     }
 }

@@ -7,15 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.io.FileSlice;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage.Entry;
+import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
+import org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code hdfs:} on a real HDFS with one name node and one data node. */
 @Tag("contract")
@@ -81,5 +86,25 @@ class HadoopStorageTest extends StorageContract {
         storage.move("hdfs:/without-host", "hdfs:/moved-without-host");
 
         assertTrue(storage().stat(root() + "/moved-without-host").isPresent());
+    }
+
+    @Test
+    void aNameserviceOfTheSiteIsReached(@TempDir File site) throws IOException {
+        Configuration service = new Configuration(false);
+        service.set("dfs.nameservices", "ns1");
+        service.set("dfs.ha.namenodes.ns1", "a,b");
+        service.set("dfs.namenode.rpc-address.ns1.a", hdfs.getURI().getAuthority());
+        service.set("dfs.namenode.rpc-address.ns1.b", hdfs.getURI().getAuthority());
+        service.set("dfs.client.failover.proxy.provider.ns1", ConfiguredFailoverProxyProvider.class.getName());
+        try (OutputStream out = new FileOutputStream(new File(site, "hdfs-site.xml"))) {
+            service.writeXml(out);
+        }
+        OutputStorage storage = new HadoopStorage(SiteConfiguration.of(site));
+
+        storage.create("hdfs://ns1/by-nameservice").close();
+        storage.move("hdfs://ns1/by-nameservice", "hdfs://ns1/moved-by-nameservice");
+
+        assertTrue(storage.stat("hdfs://ns1/moved-by-nameservice").isPresent());
+        assertTrue(storage().stat(root() + "/moved-by-nameservice").isPresent());
     }
 }
