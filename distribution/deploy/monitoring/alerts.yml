@@ -5,6 +5,9 @@ groups:
     rules:
       - record: rondo:disk_full
         expr: rondo_disk_free_bytes < rondo_disk_reserve_bytes + 32 * 2^20
+      # Daemons that are down have no series but this one, so the rules below see nothing of a role that is all down.
+      - record: rondo:all_down
+        expr: max by (cluster, job) (up{job=~"rondo-(zookeeper|jobmaster|storage|minicluster)"}) == 0
       - record: rondo:no_quorum
         expr: max by (cluster) (rondo_zookeeper_serving) == 0
       - record: rondo:no_leader
@@ -13,6 +16,15 @@ groups:
         expr: max by (cluster, node, host) (rondo_store_node_reporting) == 0
       - record: rondo:clock_ahead_seconds
         expr: rondo_time_seconds - timestamp(rondo_time_seconds)
+
+      - alert: RondoAllDown
+        expr: rondo:all_down
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No daemon of {{ $labels.job }} answers Prometheus, so probably no job goes on."
+          description: >-
+            Read the ends of their logs, and start them. If they run, Prometheus' page of targets shows the error.
 
       - alert: RondoZooKeeperNoQuorum
         expr: rondo:no_quorum
@@ -25,7 +37,7 @@ groups:
             daemons come back by themselves.
 
       - alert: RondoNoLeader
-        expr: rondo:no_leader unless on (cluster) rondo:no_quorum
+        expr: rondo:no_leader unless on (cluster) (rondo:no_quorum or rondo:all_down)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -47,6 +59,7 @@ groups:
       - alert: RondoDaemonDown
         expr: |
           up{job=~"rondo-.+"} == 0
+          unless on (cluster, job) rondo:all_down
           unless on (cluster, job) (
             count by (cluster, job) (up{job="rondo-storage"} == 0)
             <= on (cluster) group_left count by (cluster) (rondo:silent_node)
@@ -62,7 +75,7 @@ groups:
       - alert: RondoDaemonUnhealthy
         expr: |
           rondo_healthy == 0
-          unless on (cluster) rondo:no_leader
+          unless on (cluster) (rondo:no_leader or rondo:all_down)
           unless on (cluster, job) (rondo_healthy{job="rondo-storage"} and on (cluster) rondo:silent_node)
         for: 2m
         labels: {severity: warning}
@@ -166,7 +179,8 @@ groups:
         annotations:
           summary: "A write to the journal of {{ $labels.role }} takes {{ $value | humanizeDuration }}."
           description: >-
-            Give the ZooKeeper servers disks that workers and storage nodes do not use.
+            Give the ZooKeeper servers disks that workers and storage nodes do not use: ZOOKEEPER_DATA in
+            /etc/rondo/environment.
 
       - alert: RondoSnapshotsFail
         expr: |

@@ -16,11 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertRulesTest {
     /** An alert, and the series that raise it and no other, in promtool's notation: 0+5 grows by five each 30 s. */
     private static final String CASES = """
+            AllDown; up{job="rondo-zookeeper"} 0; rondo_leader 0; rondo_healthy 0
+            AllDown; up{job="rondo-jobmaster",instance="a"} 0; up{job="rondo-jobmaster"} 0; rondo_healthy 0
+            AllDown; up{job="rondo-storage"} 0
             ZooKeeperNoQuorum; rondo_zookeeper_serving 0; rondo_leader 0; rondo_healthy 0
             NoLeader; rondo_zookeeper_serving 1; rondo_leader 0; rondo_healthy 0
-            StorageNodeLost; rondo_store_node_reporting 0; up{job="rondo-storage"} 0
+            StorageNodeLost; rondo_store_node_reporting 0; up{job="rondo-storage"} 0; up{job="rondo-storage",a="1"} 1
             StorageNodeLost; rondo_store_node_reporting 0; rondo_healthy{job="rondo-storage"} 0
-            DaemonDown; rondo_store_node_reporting 1; up{job="rondo-storage"} 0
+            DaemonDown; rondo_store_node_reporting 1; up{job="rondo-storage"} 0; up{job="rondo-storage",a="1"} 1
             DaemonDown; up{job="rondo-worker"} 0
             DaemonUnhealthy; rondo_leader{instance="a"} 1; rondo_leader{instance="b"} 0; rondo_healthy 0
             DaemonHangs; rondo_unread_parts 1
