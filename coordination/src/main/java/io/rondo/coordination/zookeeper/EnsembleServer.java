@@ -37,12 +37,14 @@ import org.apache.zookeeper.util.ServiceUtils;
  * have it.
  */
 public final class EnsembleServer implements AutoCloseable {
-    private static final int TICKS_TO_JOIN = 20;
     /**
-     * A follower is dropped if the leader does not hear from it for this long. This is at most the shortest sensible
-     * session timeout.
+     * A leader and a follower part if one does not hear from the other for this long. The default is at most the
+     * shortest sensible session timeout, so that sessions outlast a frozen leader.
      */
-    private static final int TICKS_TO_ANSWER = 4;
+    static final int SYNC_SECONDS = 2;
+
+    /** Joining may take this many times as long, since the leader sends its data then. */
+    private static final int SYNCS_TO_JOIN = 5;
 
     private static final long PAUSE_NANOS = 5_000_000;
 
@@ -186,11 +188,11 @@ public final class EnsembleServer implements AutoCloseable {
      * @param secret that the servers and their clients must have; empty for none
      */
     public static EnsembleServer start(Path data, Place place, byte[] secret) {
-        return start(data, place, secret, Optional.empty());
+        return start(data, place, secret, Optional.empty(), SYNC_SECONDS);
     }
 
-    /** The same with TLS on all ports, if there is a bundle. */
-    public static EnsembleServer start(Path data, Place place, byte[] secret, Optional<Bundle> tls) {
+    /** The same with TLS on all ports, if there is a bundle, and with another limit than {@link #SYNC_SECONDS}. */
+    static EnsembleServer start(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
         tls.map(Certificates::load)
                 .ifPresent(own -> own.advertised(place.clients().host()));
         DataDirectory directory = DataDirectory.take(data, ServerDefaults.DIRECTORY);
@@ -201,7 +203,7 @@ public final class EnsembleServer implements AutoCloseable {
             return new EnsembleServer(
                     place,
                     directory,
-                    ServerSupervisor.start(directory.path(), () -> run(directory.path(), place, secret, tls)));
+                    ServerSupervisor.start(directory.path(), () -> run(directory.path(), place, secret, tls, syncSeconds)));
         } catch (RuntimeException e) {
             directory.close();
             throw e;
@@ -221,13 +223,13 @@ public final class EnsembleServer implements AutoCloseable {
         }
     }
 
-    private static ServerInstance run(Path data, Place place, byte[] secret, Optional<Bundle> tls) {
+    private static ServerInstance run(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
         try {
             requireFree(place.servers().get(place.number() - 1));
             Peer peer = new Peer(data, secret, tls.map(Certificates::load));
             ServiceUtils.setSystemExitProcedure(peer::end);
             try {
-                peer.begin(config(data, place, secret, tls));
+                peer.begin(config(data, place, secret, tls, syncSeconds));
                 return peer;
             } catch (RuntimeException e) {
                 peer.close(); // the server may be listening already
@@ -244,14 +246,15 @@ public final class EnsembleServer implements AutoCloseable {
         }
     }
 
-    private static QuorumPeerConfig config(Path data, Place place, byte[] secret, Optional<Bundle> tls)
+    static QuorumPeerConfig config(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds)
             throws IOException, ConfigException {
         Files.writeString(data.resolve("myid"), Integer.toString(place.number()));
+        int syncTicks = syncSeconds * 1_000 / ServerDefaults.TICK_MILLIS;
         Properties settings = new Properties();
         settings.setProperty("dataDir", data.toString());
         settings.setProperty("tickTime", Integer.toString(ServerDefaults.TICK_MILLIS));
-        settings.setProperty("initLimit", Integer.toString(TICKS_TO_JOIN));
-        settings.setProperty("syncLimit", Integer.toString(TICKS_TO_ANSWER));
+        settings.setProperty("initLimit", Integer.toString(SYNCS_TO_JOIN * syncTicks));
+        settings.setProperty("syncLimit", Integer.toString(syncTicks));
         settings.setProperty("minSessionTimeout", Integer.toString(ServerDefaults.MIN_SESSION_MILLIS));
         settings.setProperty("maxSessionTimeout", Integer.toString(ServerDefaults.MAX_SESSION_MILLIS));
         settings.setProperty("maxClientCnxns", Integer.toString(ServerDefaults.MAX_CLIENTS));

@@ -35,7 +35,12 @@ public final class ZooKeeperCommand extends DaemonCommand {
                         "ensemble",
                         "SERVERS",
                         "host:port:port of all servers of an ensemble, in the same order on each, separated by commas"))
-                .addOption(option("number", "N", "which of them this is, counted from 1"));
+                .addOption(option("number", "N", "which of them this is, counted from 1"))
+                .addOption(option(
+                        "sync-seconds",
+                        "N",
+                        "how long a server of an ensemble may be silent, as when its disk is slow (default "
+                                + EnsembleServer.SYNC_SECONDS + ")"));
     }
 
     @Override
@@ -63,11 +68,12 @@ public final class ZooKeeperCommand extends DaemonCommand {
         Address clients = bind(line, settings);
         EnsembleServer.Place place =
                 new EnsembleServer.Place(number(line, "number", 0, 1, servers.size()), servers, clients);
+        int sync = number(line, "sync-seconds", EnsembleServer.SYNC_SECONDS, 1, 60);
         if (tls.isEmpty()) {
             Secrets.requireLoopback(clients.host());
             Secrets.requireLoopback(servers.get(place.number() - 1).split(":")[0]);
         }
-        EnsembleServer server = parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls));
+        EnsembleServer server = parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls, sync));
         monitor(server.monitored());
         return server.connectString();
     }

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,5 +102,13 @@ class EnsembleServerTest {
         assertThrows(
                 RondoException.class, () -> new EnsembleServer.Place(4, List.of("a:1:2", "b:1:2", "c:1:2"), clients));
         assertThrows(RondoException.class, () -> new EnsembleServer.Place(1, List.of("a:1"), clients));
+    }
+
+    @Test
+    void theLimitForASlowServerIsGivenInSeconds() throws Exception {
+        EnsembleServer.Place place = new EnsembleServer.Place(1, servers(), new Address("127.0.0.1", freePort()));
+        QuorumPeerConfig config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 10);
+        assertEquals(10_000, config.getSyncLimit() * config.getTickTime());
+        assertEquals(50_000, config.getInitLimit() * config.getTickTime());
     }
 }
