@@ -203,6 +203,28 @@ class WebServerTest {
                 .contains("\"directoryCount\":1,\"fileCount\":3,\"length\":" + total + ","));
     }
 
+    @Test
+    void webHdfsNamesTheLocationOfAFileIfItIsNotToRedirect() throws IOException {
+        String target = "/webhdfs/v1/data/words.txt?op=OPEN&offset=8&noredirect=";
+        assertEquals(
+                "{\"Location\":\"http://127.0.0.1:" + server.address().port() + target + "false\"}",
+                get(target + "true").text());
+        assertEquals("three", get(target + "false").text());
+        assertEquals(404, get("/webhdfs/v1/data/none?op=OPEN&noredirect=true").status());
+    }
+
+    @Test
+    void webHdfsShowsQuotas() throws IOException {
+        cluster.store().mkdirs("/limited/below");
+        cluster.store().directoryAdmin().setQuota("/limited", 7, 9_000);
+        String summary = get("/webhdfs/v1/limited?op=GETCONTENTSUMMARY").text();
+        cluster.store().delete("/limited", true);
+        assertEquals(
+                "{\"ContentSummary\":{\"directoryCount\":2,\"fileCount\":0,\"length\":0,\"quota\":7,"
+                        + "\"spaceConsumed\":0,\"spaceQuota\":9000}}",
+                summary);
+    }
+
     /** Programs that cannot set a header show the token as the protocol's parameter. */
     @Test
     void webHdfsTakesTheTokenAsItsParameter() throws IOException {

@@ -2,36 +2,50 @@ package io.rondo.web;
 
 import io.rondo.base.net.HttpReply;
 import io.rondo.base.text.Json;
+import io.rondo.dfs.client.DirectoryAdmin.Summary;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.StorePath;
+import io.rondo.dfs.protocol.NamespaceReply;
+import io.rondo.dfs.protocol.NamespaceRequest;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The reading operations of the WebHDFS REST API that Hadoop's own client calls. {@code OPEN} returns the content
- * itself, without a redirect.
+ * itself, without a redirect, and names its own URL to a client that asks for the redirect's target.
  */
 final class WebHdfs {
     private static final String JSON = "application/json";
     private static final int MAX_LISTED = 1_000;
 
-    private final FileStore store;
+    /** The operations that HDFS hands to a data node. */
+    private static final Set<String> REDIRECTED = Set.of("OPEN", "GETFILECHECKSUM");
 
-    WebHdfs(FileStore store) {
+    private final FileStore store;
+    private final NamespaceClient namespace;
+
+    WebHdfs(FileStore store, NamespaceClient namespace) {
         this.store = store;
+        this.namespace = namespace;
     }
 
-    HttpReply answer(String path, Map<String, String> query) {
+    /** @param url that the caller has asked for */
+    HttpReply answer(String path, Map<String, String> query, String url) {
         String operation = query.getOrDefault("op", "").toUpperCase(Locale.ROOT);
+        if (REDIRECTED.contains(operation) && "true".equalsIgnoreCase(query.get("noredirect"))) {
+            file(path);
+            return json(Json.of(Map.of("Location", url.replaceFirst("(?i)([?&]noredirect=)[^&]*", "$1false"))));
+        }
         return switch (operation) {
             case "GETFILESTATUS" -> json("{\"FileStatus\":" + entry("", status(path)) + "}");
             case "LISTSTATUS" -> list(path);
@@ -97,22 +111,34 @@ final class WebHdfs {
         return json(statuses(children(path).stream(), directory));
     }
 
-    /** The next part of a listing. HDFS cuts it after as many names by default. */
+    /**
+     * The next part of a listing. HDFS cuts it after as many names by default. Only the leader's next page is fetched,
+     * so the number of remaining entries is a lower bound.
+     */
     private HttpReply listAfter(String path, String last) {
         boolean directory = status(path).directory();
-        List<PathStatus> left = children(path).stream()
-                .filter(child -> last.isEmpty() || name(child).compareTo(last) > 0)
-                .toList();
+        List<PathStatus> left;
+        int unseen = 0;
+        if (directory && namespace.call(new NamespaceRequest.ListDirectory(path, last, false)) instanceof NamespaceReply.Listing page) {
+            left = page.entries().stream().map(NamespaceReply.File::status).filter(WebHdfs::isShown).toList();
+            unseen = page.more() ? 1 : 0;
+        } else { // a file, or a job's output, whose manifest is read whole
+            left = children(path).stream().filter(child -> name(child).compareTo(last) > 0).toList();
+        }
         return json("{\"DirectoryListing\":{\"partialListing\":"
                 + statuses(left.stream().limit(MAX_LISTED), directory)
-                + ",\"remainingEntries\":" + Math.max(0, left.size() - MAX_LISTED) + "}}");
+                + ",\"remainingEntries\":" + (Math.max(0, left.size() - MAX_LISTED) + unseen) + "}}");
     }
 
     private List<PathStatus> children(String path) {
         return store.list(path).stream()
-                .filter(child -> !child.path().equals(StorePath.ENGINE_DIRECTORY))
+                .filter(WebHdfs::isShown)
                 .sorted(Comparator.comparing(WebHdfs::name))
                 .toList();
+    }
+
+    private static boolean isShown(PathStatus child) {
+        return !child.path().equals(StorePath.ENGINE_DIRECTORY);
     }
 
     private static String statuses(Stream<PathStatus> children, boolean directory) {
@@ -170,26 +196,22 @@ final class WebHdfs {
     }
 
     private HttpReply summary(String path) {
-        long directories = 0;
-        long files = 0;
-        long length = 0;
-        long replicated = 0;
-        Deque<PathStatus> left = new ArrayDeque<>(List.of(status(path)));
-        while (!left.isEmpty()) {
-            PathStatus next = left.pop();
-            if (next.directory()) {
-                directories++;
-                store.list(next.path()).stream()
-                        .filter(child -> !child.path().equals(StorePath.ENGINE_DIRECTORY))
-                        .forEach(left::push);
-            } else {
-                files++;
-                length += next.length();
-                replicated += next.length() * next.replication();
-            }
-        }
-        return json("{\"ContentSummary\":{\"directoryCount\":" + directories + ",\"fileCount\":" + files
-                + ",\"length\":" + length + ",\"quota\":-1,\"spaceConsumed\":" + replicated + ",\"spaceQuota\":-1}}");
+        status(path);
+        Summary own = store.directoryAdmin().summary(path);
+        boolean root = path.equals("/"); // its totals include the engine's directory, which is not shown
+        List<Summary> parts = root
+                ? children(path).stream().map(child -> store.directoryAdmin().summary(child.path())).toList()
+                : List.of(own);
+        return json("{\"ContentSummary\":{\"directoryCount\":" + (sum(parts, Summary::directories) + (root ? 1 : 0))
+                + ",\"fileCount\":" + sum(parts, Summary::files)
+                + ",\"length\":" + sum(parts, Summary::bytes)
+                + ",\"quota\":" + own.nameQuota()
+                + ",\"spaceConsumed\":" + sum(parts, Summary::space)
+                + ",\"spaceQuota\":" + own.spaceQuota() + "}}");
+    }
+
+    private static long sum(List<Summary> parts, ToLongFunction<Summary> total) {
+        return parts.stream().mapToLong(total).sum();
     }
 
     /** The only kind of checksum that Hadoop's client reads here. */

@@ -26,6 +26,11 @@ record WebRequest(HttpListener.Request sent, URI uri) {
         return Objects.requireNonNullElse(uri.getRawPath(), "");
     }
 
+    /** The whole URL, as the caller knows it. Its host is safe after {@link #requireHost}. */
+    String url(String scheme) {
+        return scheme + "://" + header("Host") + path() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
+    }
+
     /** The parameters, with names in lower case: WebHDFS does not tell them apart by case. */
     Map<String, String> query() {
         Map<String, String> query = new HashMap<>();

@@ -41,6 +41,7 @@ public final class WebServer implements AutoCloseable {
             "private, no-store");
 
     private final Visitors visitors;
+    private final String scheme;
     private final BooleanSupplier healthy;
     private final List<String> hosts;
     private final HttpListener listener;
@@ -59,6 +60,7 @@ public final class WebServer implements AutoCloseable {
         }
         String advertised = certificates.map(own -> own.advertised(bind.host())).orElse(bind.host());
         this.visitors = visitors;
+        this.scheme = certificates.isPresent() ? "https" : "http";
         this.hosts = certificates
                 .map(own -> own.current().own().hosts())
                 .orElse(List.of(bind.host(), host, "localhost", "127.0.0.1", "[::1]"));
@@ -151,12 +153,12 @@ public final class WebServer implements AutoCloseable {
 
     private HttpReply route(WebRequest request, ClusterClients cluster) throws IOException {
         String path = request.path();
-        WebHdfs webHdfs = new WebHdfs(cluster.store());
+        WebHdfs webHdfs = new WebHdfs(cluster.store(), cluster.namespace());
 
         if (isBelow(path, WEBHDFS)) {
             return "GETDELEGATIONTOKEN".equalsIgnoreCase(request.query().get("op"))
                     ? WebHdfs.token(visitors.delegate(request.sent()))
-                    : webHdfs.answer(inStore(path, WEBHDFS), request.query());
+                    : webHdfs.answer(inStore(path, WEBHDFS), request.query(), request.url(scheme));
         }
         if (isBelow(path, FilePages.ROOT)) {
             String file = inStore(path, FilePages.ROOT);

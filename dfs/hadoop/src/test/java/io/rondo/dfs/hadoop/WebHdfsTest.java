@@ -97,7 +97,7 @@ class WebHdfsTest {
     @Test
     void largeDirectoriesAreListedInParts() throws Exception {
         TreeSet<String> names = new TreeSet<>();
-        for (int i = 0; i < 1_001; i++) {
+        for (int i = 0; i < 2_001; i++) {
             names.add("n" + i);
             cluster.store().mkdirs("/large/n" + i);
         }
