@@ -322,6 +322,17 @@ class CompressedLinesTest {
     }
 
     @Test
+    void lz4MayBeginWithSkippableFrames() throws Exception {
+        String skippable = "502a4d1803000000616263" + "5f2a4d1800000000";
+        byte[] file = HexFormat.of().parseHex(skippable + "04224d18604082060000806120620a610a00000000");
+        assertEquals(List.of("a b", "a"), readWhole("data.lz4", file));
+        assertEquals(List.of("a b", "a"), readWhole("data", file));
+        assertEquals(List.of(), readWhole("data.lz4", HexFormat.of().parseHex(skippable)));
+        assertRefused("data.lz4", Arrays.copyOf(file, 6), "cut short");
+        assertRefused("data.lz4", Arrays.copyOf(file, 10), "cut short");
+    }
+
+    @Test
     void aWindowTooLargeIsNotCalledDamage() {
         assertRefused("long.zst", HexFormat.of().parseHex("28b52ffd04a83100006120620a610a15c581d8"), "--long=27");
     }
