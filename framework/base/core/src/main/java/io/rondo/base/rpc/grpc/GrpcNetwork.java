@@ -228,7 +228,15 @@ public final class GrpcNetwork implements RpcNetwork {
     }
 
     private ManagedChannel open(Address peer) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(peer.host(), peer.port());
+        NettyChannelBuilder builder;
+        try {
+            builder = NettyChannelBuilder.forAddress(peer.host(), peer.port());
+        } catch (IllegalArgumentException e) { // TLS would refuse the name too
+            throw RondoException.user(
+                    "bad-address",
+                    "The host of " + peer + " cannot be called: a host's name has only letters, digits, hyphens and"
+                            + " dots, and no underscore. Use another name, or its IP address.");
+        }
         tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         return builder.eventLoopGroup(loops.get())
                 .channelType(NioSocketChannel.class)

@@ -243,4 +243,14 @@ class GrpcNetworkTest extends RpcContract {
             assertEquals("insecure-bind", refused.code());
         }
     }
+
+    @Test
+    void aHostWithAnUnderscoreIsRefusedWithAdvice() {
+        try (RpcNetwork network = network()) {
+            RondoException refusal = assertThrows(
+                    RondoException.class,
+                    () -> network.client(new Address("my_host.invalid", 7000)).await(ECHO, new Text(""), Duration.ofSeconds(20)));
+            assertEquals("bad-address", refusal.code());
+        }
+    }
 }
