@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.LogicalType;
@@ -27,6 +28,9 @@ record AvroLayout(Schema schema, ValueWriter writer) {
     /** The branch of a union with null that has the value. */
     static final int PRESENT = 1;
 
+    /** As the specification has it. The Java library also takes other alphabets, and other readers then refuse the file. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
     /** Throws {@link IllegalPlan} if Avro does not allow the name of a column. */
     static AvroLayout of(RowType<?> type) {
         try {
@@ -34,7 +38,7 @@ record AvroLayout(Schema schema, ValueWriter writer) {
         } catch (AvroRuntimeException e) {
             throw new IllegalPlan(
                     "Avro cannot hold " + type + ": " + e.getMessage()
-                            + ". Give the column a name of letters, digits and underscores with @Column.",
+                            + ". Give the column a name of ASCII letters, digits and underscores, with no digit first, with @Column.",
                     e);
         }
     }
@@ -75,6 +79,9 @@ record AvroLayout(Schema schema, ValueWriter writer) {
         ValueWriter[] writers = new ValueWriter[type.fields().size()];
         for (int i = 0; i < writers.length; i++) {
             RowType.Field field = type.fields().get(i);
+            if (!NAME.matcher(field.name()).matches()) {
+                throw new AvroRuntimeException("it does not allow the name " + field.name());
+            }
             AvroLayout layout = column(field.type(), path + "." + field.name() + "_record");
             columns.add(new Schema.Field(
                     field.name(), layout.schema, null, field.type().nullable() ? JsonProperties.NULL_VALUE : null));
