@@ -758,7 +758,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Fresh seeds, the tests against Hadoop's own code (tag "contract"), and the longest searches ("exhaustive"). -->
+      <!-- Fresh seeds, the tests against Hadoop's own code (tag "contract"), and the longest tests ("exhaustive"). -->
       <id>thorough</id>
       <properties>
         <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,6 +132,7 @@ class TaskLogsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aHundredThousandAttemptsShareTwoFilesThatOthersCannotRead() throws InterruptedException {
         JobStatus job = run(cluster, "nothing", 1);
         try (TaskLogs logs = new TaskLogs(cluster.store(), TaskLogs.JOB_BYTES)) {

@@ -13,6 +13,7 @@ import io.rondo.dfs.client.RondoFileStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class ClusterRestartTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void withZooKeepersDataLostItStartsFromAnExport() throws IOException {
         MiniClusterSettings shape = new MiniClusterSettings(data.resolve("c"), false, 1, 2, 1, Settings.of(Map.of()));
         Path export = data.resolve("names");

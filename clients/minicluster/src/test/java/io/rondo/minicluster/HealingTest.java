@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -158,6 +159,7 @@ class HealingTest {
 
     /** With one node, chunks have one replica. The others are made as soon as there are more nodes. */
     @Test
+    @Tag("exhaustive")
     void chunksOfASingleNodeAreReplicatedOnceThereAreOthers() throws IOException {
         awaitHealed(4);
         int only = random.nextInt(4);
@@ -221,6 +223,7 @@ class HealingTest {
 
     /** A wiped node is a new, empty node, even at the same address. */
     @Test
+    @Tag("exhaustive")
     void aWipedNodeJoinsAsANewOneAndIsFilled() throws IOException {
         int wiped = random.nextInt(4);
         String before = id(wiped);

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -205,6 +206,7 @@ class VolumeFailureTest {
      * needs.
      */
     @Test
+    @Tag("exhaustive")
     void replicasOnFailedDisksAreKeptWhileThereAreTooFewOthers() throws IOException {
         MiniClusterSettings shape = threeNodes();
         try (MiniCluster cluster = MiniCluster.start(shape)) {

@@ -23,6 +23,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -80,6 +81,7 @@ class ClosedServerTest {
 
     /** Session ids are consecutive, and the passwords follow from them. */
     @Test
+    @Tag("exhaustive")
     void aStolenSessionCannotBeUsedOrEnded() throws Exception {
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0, SECRET);
                 ZooKeeperCoordination member = connect(server, SECRET)) {

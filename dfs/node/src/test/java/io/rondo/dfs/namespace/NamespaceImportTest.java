@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -322,6 +323,7 @@ class NamespaceImportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aJournalWithoutItsSnapshotIsReportedAndCanBeReplaced() throws Exception {
         write("/stays");
         export(file);

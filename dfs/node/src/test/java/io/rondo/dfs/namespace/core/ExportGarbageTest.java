@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long exports keep the chunks of removed files. */
@@ -229,6 +230,7 @@ class ExportGarbageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aChangeOfAllRetainedChunksIsUndoneInAFewSteps() {
         UndoLog log = new UndoLog();
         DeleteOrderLog deleteOrders = new DeleteOrderLog(log);

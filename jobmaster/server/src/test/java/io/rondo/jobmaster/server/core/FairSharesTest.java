@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +130,7 @@ class FairSharesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "team"})
+    @Tag("exhaustive")
     void manyJobsBringNoMoreSlots(String queue) {
         start(3, 3);
         cluster.send(set("team"));

@@ -15,6 +15,7 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Finished jobs move to the history, so that the size of memory and snapshots depends only on unfinished jobs. */
@@ -121,6 +122,7 @@ class FinishedJobsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void memoryAndSnapshotsDoNotGrowWithFinishedJobs() {
         List<Integer> bytes = new ArrayList<>();
         for (int i = 1; i <= JOBS; i++) {

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a master passes on to the next one by snapshots and journal. */
@@ -120,6 +121,7 @@ class JobMasterStateTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLargeJobIsWrittenInSmallPages() {
         int maps = 100_000;
         String job = driver.submit(maps, 1, "rondo:/out");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobRetentionTest {
@@ -31,6 +32,7 @@ class JobRetentionTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theNumberOfTasksIsLimitedToo() {
         assertEquals(List.of("a"), forgotten(200, job("a", 400_000), job("b", 400_000), job("c", 400_000)));
     }

@@ -34,6 +34,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** A machine that loses power leaves an open, silent connection. */
     @Test
+    @Tag("exhaustive")
     void theConnectionOfASilentPeerIsClosed() throws IOException {
         byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
