@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -426,6 +427,17 @@ class ScriptsTest {
             new ProcessBuilder("bash", "-c", "kill " + ProcessHandle.current().pid()).start();
             Thread.currentThread().join();
         }
+    }
+
+    @Tag("process")
+    @Test
+    void anEscapeSequenceDoesNotReachStandardError() throws Exception {
+        String script = ". ../../bin/lib/launch.sh; find_java; client_flags; classpath=$0; run \"$@\"";
+        String classPath = System.getProperty("java.class.path");
+        Process process = new ProcessBuilder("bash", "-c", script, classPath, SubmitCommand.class.getName(), "a\033[2J.jar").start();
+        String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(2, process.waitFor());
+        assertTrue(errors.contains("a\\u001b[2J.jar") && !errors.contains("\033"), errors);
     }
 
     @Tag("process")
