@@ -78,29 +78,29 @@
     <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <grpc.version>1.82.4</grpc.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <jackson.version>2.18.6</jackson.version>
+    <jackson.version>2.18.13</jackson.version>
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
     <kryo.version>5.6.2</kryo.version>
-    <lz4.version>1.10.1</lz4.version>
+    <lz4.version>1.11.4</lz4.version>
     <metrics.version>4.2.30</metrics.version>
-    <netty.version>4.1.135.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
-    <parquet.version>1.15.2</parquet.version> <!-- Spark's, so that the formats run there too -->
+    <parquet.version>1.18.2</parquet.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <snappy.version>1.1.10.7</snappy.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
     <tpch.version>1.2</tpch.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <zstd.version>1.5.7-9</zstd.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <zstd.version>1.5.7-29</zstd.version>
   </properties>
 
   <dependencyManagement>
@@ -500,7 +500,7 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
-        <version>1.26.2</version>
+        <version>1.28.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -520,12 +520,12 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.17.0</version>
+        <version>2.20.0</version>
       </dependency>
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.17.0</version>
+        <version>1.19.0</version>
       </dependency>
       <dependency>
         <groupId>commons-logging</groupId>

@@ -10,6 +10,7 @@ import io.rondo.base.net.Tls;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.time.Clock;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
@@ -139,7 +140,12 @@ final class TlsQuorumPeer extends QuorumPeer {
             /** Called for each new connection, before its own thread does the handshake. */
             @Override
             public QuorumAuthServer getQuorumAuthServer() {
-                return (socket, in) -> followers.accepted((InetSocketAddress) socket.getRemoteSocketAddress(), socket);
+                return new NullQuorumAuthServer() {
+                    @Override
+                    public void authenticate(Socket socket, DataInputStream in) {
+                        followers.accepted((InetSocketAddress) socket.getRemoteSocketAddress(), socket);
+                    }
+                };
             }
 
             /** Called when a follower has sent its first packet. */

@@ -2,7 +2,7 @@ package io.rondo.compression.stream;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.tukaani.xz.XZInputStream;
 
 /** The xz format. */
 public final class Xz extends StreamFormat {
@@ -12,6 +12,6 @@ public final class Xz extends StreamFormat {
 
     @Override
     InputStream open(InputStream file) throws IOException {
-        return new XZCompressorInputStream(file, true);
+        return new XZInputStream(file); // it reads concatenated streams too
     }
 }
