@@ -11,7 +11,8 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorOutputStream;
 import org.apache.commons.compress.compressors.snappy.FramedSnappyCompressorOutputStream;
-import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Formats that can compress a file in pieces, so that the concatenated pieces are a valid file. */
 enum CompressedPieces {
@@ -69,7 +70,7 @@ enum CompressedPieces {
     XZ(".xz", false) {
         @Override
         OutputStream over(OutputStream file) throws IOException {
-            return new XZCompressorOutputStream(file, 0); // by default each reader allocates 8 MiB
+            return new XZOutputStream(file, new LZMA2Options(0)); // by default each reader allocates 8 MiB
         }
     },
     LZ4(".lz4", false) {
