@@ -47,8 +47,7 @@ final class LogsAction {
         this.selected = AttemptId.selector(name);
         this.single = name.split("-", -1).length == 3;
         this.printer = new LogPrinter(
-                out,
-                json ? LogPrinter.Form.JSON : single ? LogPrinter.Form.PLAIN : LogPrinter.Form.NAMED);
+                out, json ? LogPrinter.Form.JSON : single ? LogPrinter.Form.PLAIN : LogPrinter.Form.NAMED);
     }
 
     static Option followOption() {

@@ -57,7 +57,8 @@ final class ReportingEngine extends ForwardingEngine {
             running.put(
                     job,
                     new Running(
-                            new ProgressDisplay(Terminal.rawErrors(), System.getenv("RONDO_TERMINAL") != null, quiet), lasting));
+                            new ProgressDisplay(Terminal.rawErrors(), System.getenv("RONDO_TERMINAL") != null, quiet),
+                            lasting));
             return job;
         });
     }

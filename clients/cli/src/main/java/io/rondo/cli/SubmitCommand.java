@@ -242,7 +242,8 @@ public final class SubmitCommand extends Command {
             if (word.matches("-D(.+=.*)?")
                     || (word.startsWith("--") && options().hasLongOption(word.replaceFirst("=.*", "")))) {
                 throw new UsageException(
-                        "Options of bin/submit stand before the program: bin/submit " + ShellWords.quoted(word) + " …", null);
+                        "Options of bin/submit stand before the program: bin/submit " + ShellWords.quoted(word) + " …",
+                        null);
             }
         }
     }

@@ -434,7 +434,9 @@ class ScriptsTest {
     void anEscapeSequenceDoesNotReachStandardError() throws Exception {
         String script = ". ../../bin/lib/launch.sh; find_java; client_flags; classpath=$0; run \"$@\"";
         String classPath = System.getProperty("java.class.path");
-        Process process = new ProcessBuilder("bash", "-c", script, classPath, SubmitCommand.class.getName(), "a\033[2J.jar").start();
+        Process process = new ProcessBuilder(
+                        "bash", "-c", script, classPath, SubmitCommand.class.getName(), "a\033[2J.jar")
+                .start();
         String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(2, process.waitFor());
         assertTrue(errors.contains("a\\u001b[2J.jar") && !errors.contains("\033"), errors);

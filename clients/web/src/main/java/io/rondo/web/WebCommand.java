@@ -59,7 +59,8 @@ public final class WebCommand extends DaemonCommand {
         WebService web = new WebService(bind(line, settings), settings, closer);
         if (!web.token().isEmpty()) {
             Path file = leave(web.token(), web.address());
-            System.out.println("curl -H " + ShellWords.quoted("@" + file) + " " + ShellWords.quoted(web.url() + "webhdfs/v1/?op=LISTSTATUS"));
+            System.out.println("curl -H " + ShellWords.quoted("@" + file) + " "
+                    + ShellWords.quoted(web.url() + "webhdfs/v1/?op=LISTSTATUS"));
         }
         monitor(web.monitored());
         return web.url();

@@ -119,11 +119,18 @@ final class WebHdfs {
         boolean directory = status(path).directory();
         List<PathStatus> left;
         int unseen = 0;
-        if (directory && namespace.call(new NamespaceRequest.ListDirectory(path, last, false)) instanceof NamespaceReply.Listing page) {
-            left = page.entries().stream().map(NamespaceReply.File::status).filter(WebHdfs::isShown).toList();
+        if (directory
+                && namespace.call(new NamespaceRequest.ListDirectory(path, last, false))
+                        instanceof NamespaceReply.Listing page) {
+            left = page.entries().stream()
+                    .map(NamespaceReply.File::status)
+                    .filter(WebHdfs::isShown)
+                    .toList();
             unseen = page.more() ? 1 : 0;
         } else { // a file, or a job's output, whose manifest is read whole
-            left = children(path).stream().filter(child -> name(child).compareTo(last) > 0).toList();
+            left = children(path).stream()
+                    .filter(child -> name(child).compareTo(last) > 0)
+                    .toList();
         }
         return json("{\"DirectoryListing\":{\"partialListing\":"
                 + statuses(left.stream().limit(MAX_LISTED), directory)
@@ -200,7 +207,9 @@ final class WebHdfs {
         Summary own = store.directoryAdmin().summary(path);
         boolean root = path.equals("/"); // its totals include the engine's directory, which is not shown
         List<Summary> parts = root
-                ? children(path).stream().map(child -> store.directoryAdmin().summary(child.path())).toList()
+                ? children(path).stream()
+                        .map(child -> store.directoryAdmin().summary(child.path()))
+                        .toList()
                 : List.of(own);
         return json("{\"ContentSummary\":{\"directoryCount\":" + (sum(parts, Summary::directories) + (root ? 1 : 0))
                 + ",\"fileCount\":" + sum(parts, Summary::files)

@@ -203,7 +203,8 @@ public final class EnsembleServer implements AutoCloseable {
             return new EnsembleServer(
                     place,
                     directory,
-                    ServerSupervisor.start(directory.path(), () -> run(directory.path(), place, secret, tls, syncSeconds)));
+                    ServerSupervisor.start(
+                            directory.path(), () -> run(directory.path(), place, secret, tls, syncSeconds)));
         } catch (RuntimeException e) {
             directory.close();
             throw e;

@@ -118,7 +118,8 @@ public final class Plans {
     private static void requireNoIgnoredOption(Program program, RecordedArguments words) {
         words.ignoredOption().ifPresent(option -> {
             throw new IllegalPlan("The program " + program.getClass().getSimpleName() + " does not use its argument "
-                    + option + ". Options of bin/submit stand before the program: bin/submit " + ShellWords.quoted(option) + " …");
+                    + option + ". Options of bin/submit stand before the program: bin/submit "
+                    + ShellWords.quoted(option) + " …");
         });
     }
 
@@ -128,8 +129,9 @@ public final class Plans {
         Stream<String> outputs = plan.outputPaths().stream();
         Stream.concat(inputs, outputs).filter(words::isOption).findFirst().ifPresent(path -> {
             throw new IllegalPlan("The program uses its argument " + path + " as a path. Options of bin/submit stand"
-                    + " before the program: bin/submit " + ShellWords.quoted(path) + " …; a file of this name is written "
- + ShellWords.path(path) + ".");
+                    + " before the program: bin/submit " + ShellWords.quoted(path)
+                    + " …; a file of this name is written "
+                    + ShellWords.path(path) + ".");
         });
     }
 

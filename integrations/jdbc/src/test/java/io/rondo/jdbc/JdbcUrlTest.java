@@ -91,7 +91,9 @@ class JdbcUrlTest {
         assertEquals("\"a.b\".\"c\"\"d\"", Jdbc.database("jdbc:sqlite:shop").quoted("a.b", "c\"d"));
         assertEquals("`a``b\"`", Jdbc.database("jdbc:mariadb://db/shop").quoted("a`b\""));
         for (String name : List.of("", "a\0", "a\\")) {
-            assertThrows(IllegalPlan.class, () -> Jdbc.database("jdbc:clickhouse://db").quoted(name));
+            assertThrows(
+                    IllegalPlan.class,
+                    () -> Jdbc.database("jdbc:clickhouse://db").quoted(name));
         }
     }
 }

@@ -139,7 +139,7 @@ class JdbcTest {
     }
 
     @Test
-    void aQuotedNameIsNoSql() {
+    void aQuotedNameIsNoSql() throws Exception {
         sql("ALTER TABLE orders RENAME TO \"Order items?\"; ALTER TABLE sales RENAME TO \"a\"\"; $$ 'b' {c} --\\\"");
         LocalJobRunner.run(TestJob.of(CopyByNames.class, url, "Order items?", "a\"; $$ 'b' {c} --\\"));
         assertEquals(3000, count("\"a\"\"; $$ 'b' {c} --\\\""));

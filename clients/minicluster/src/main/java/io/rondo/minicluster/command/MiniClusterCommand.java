@@ -118,8 +118,8 @@ public final class MiniClusterCommand extends DaemonCommand {
                             : ProcessCluster.start(shape));
             cluster.webSettings().forEach(webSettings::putIfAbsent);
             if (Authority.exists(cluster.authority())) {
-                System.out.println(
-                        "Bundles for other people: bin/secrets --authority " + ShellWords.path(cluster.authority()) + " user NAME");
+                System.out.println("Bundles for other people: bin/secrets --authority "
+                        + ShellWords.path(cluster.authority()) + " user NAME");
             }
             cluster.processes().forEach((name, process) -> System.out.println(name + " pid " + process.pid()));
             new TreeMap<>(cluster.processes()).forEach((name, process) -> {

@@ -97,7 +97,8 @@ public final class NamespaceExport {
         } catch (RondoException e) {
             if (!e.is(ErrorCode.NO_SUCH_PATH)) { // otherwise another export has dropped it
                 warnings.accept("The snapshot of an earlier export stays, and keeps the space of removed files. "
-                        + e.getMessage() + " Then export again, or run bin/fs -deleteSnapshot / " + ShellWords.quoted(snapshot) + ".");
+                        + e.getMessage() + " Then export again, or run bin/fs -deleteSnapshot / "
+                        + ShellWords.quoted(snapshot) + ".");
             }
         }
     }

@@ -92,7 +92,8 @@ class OtherFileSystemTest {
 
     @Test
     void anUnknownHostIsNoMissingFile() {
-        String message = assertThrows(IOException.class, () -> storage().stat("watched://ns1/in")).getMessage();
+        String message = assertThrows(IOException.class, () -> storage().stat("watched://ns1/in"))
+                .getMessage();
         assertTrue(message.startsWith("ns1 is neither") && message.contains("HADOOP_CONF_DIR"), message);
     }
 }

@@ -89,7 +89,9 @@ final class FileSignatures {
         }
         if ((ByteBuffer.wrap(head).getInt() & 0xF0FFFFFF) == 0x502A4D18) {
             // A skippable frame, with which pzstd begins. LZ4 has the same, so what follows decides, if it is in sight.
-            long next = 8 + Integer.toUnsignedLong(Integer.reverseBytes(ByteBuffer.wrap(head).getInt(4)));
+            long next = 8
+                    + Integer.toUnsignedLong(
+                            Integer.reverseBytes(ByteBuffer.wrap(head).getInt(4)));
             int end = Math.min(length, BYTES);
             byte[] rest = Arrays.copyOfRange(head, (int) Math.min(next, end), end);
             return compression(uri, rest, rest.length).filter("lz4"::equals).or(() -> Optional.of("zstd"));

@@ -87,7 +87,8 @@ public record PathResolution(boolean local, List<Address> masters) {
                     "other-cluster",
                     "The path " + uri + " is on the cluster " + host + ", and the job runs "
                             + (masters.isEmpty() ? "in this process" : "on " + masters)
-                            + ". Run it there with --cluster " + ShellWords.quoted(host) + ", or copy the data with bin/fs -cp.");
+                            + ". Run it there with --cluster " + ShellWords.quoted(host)
+                            + ", or copy the data with bin/fs -cp.");
         }
         return "rondo:" + rest;
     }

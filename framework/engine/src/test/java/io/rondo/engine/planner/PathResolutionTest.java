@@ -68,7 +68,8 @@ class PathResolutionTest {
 
     @Test
     void theCommandThatPutsALocalFileIntoTheStoreCanBePasted() {
-        String message = assertThrows(RondoException.class, () -> CLUSTER.uri("-my notes;.txt")).getMessage();
+        String message = assertThrows(RondoException.class, () -> CLUSTER.uri("-my notes;.txt"))
+                .getMessage();
         assertTrue(message.contains("bin/fs -put './-my notes;.txt' 'rondo:/-my notes;.txt' and use"), message);
     }
 }

@@ -16,7 +16,9 @@ class AvroNamesTest {
     @Test
     void aNameThatOtherReadersWouldRefuseIsNotWritten() {
         for (Class<?> type : List.<Class<?>>of(Shoe.class, Shelf.class)) {
-            String message = assertThrows(IllegalPlan.class, () -> Avro.rows("out").format().forValues(type)).getMessage();
+            String message = assertThrows(
+                            IllegalPlan.class, () -> Avro.rows("out").format().forValues(type))
+                    .getMessage();
             assertTrue(message.contains("größe") && message.contains("ASCII"), message);
         }
     }

@@ -174,7 +174,8 @@ public final class Certificates {
             throw RondoException.user(
                     "bad-secrets",
                     "The certificate " + current.own() + " is for the hosts " + hosts + ", but rondo.bind is "
-                            + bindHost + ". Set it to one of them, or make a bundle with bin/secrets daemon " + ShellWords.quoted(bindHost)
+                            + bindHost + ". Set it to one of them, or make a bundle with bin/secrets daemon "
+                            + ShellWords.quoted(bindHost)
                             + ".");
         }
         return bindHost;

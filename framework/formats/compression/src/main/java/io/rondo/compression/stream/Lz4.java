@@ -37,6 +37,7 @@ public final class Lz4 extends StreamFormat {
     }
 
     private static boolean isSkippable(byte[] first) {
-        return first.length == 4 && (ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getInt() & ~0xf) == SKIPPABLE;
+        return first.length == 4
+                && (ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getInt() & ~0xf) == SKIPPABLE;
     }
 }

@@ -251,7 +251,8 @@ class GrpcNetworkTest extends RpcContract {
         try (RpcNetwork network = network()) {
             RondoException refusal = assertThrows(
                     RondoException.class,
-                    () -> network.client(new Address("my_host.invalid", 7000)).await(ECHO, new Text(""), Duration.ofSeconds(20)));
+                    () -> network.client(new Address("my_host.invalid", 7000))
+                            .await(ECHO, new Text(""), Duration.ofSeconds(20)));
             assertEquals("bad-address", refusal.code());
         }
     }
