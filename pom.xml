@@ -91,7 +91,7 @@
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
-    <parquet.version>1.18.2</parquet.version>
+    <parquet.version>1.15.2</parquet.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
@@ -99,7 +99,7 @@
     <snappy.version>1.1.10.12</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
     <tpch.version>1.2</tpch.version>
-    <zookeeper.version>3.9.7</zookeeper.version>
+    <zookeeper.version>3.9.5</zookeeper.version>
     <zstd.version>1.5.7-29</zstd.version>
   </properties>
 
