@@ -64,6 +64,8 @@ final class LimitTrials {
         Map<String, Executable> trials = new TreeMap<>();
         trials.put("line", this::line);
         trials.put("record setting", this::recordSetting);
+        trials.put("csv field", this::csvField);
+        trials.put("json value", this::jsonValue);
         trials.put("json depth", this::jsonDepth);
         trials.put("lookup", this::lookup);
         trials.put("braces", this::braces);
@@ -99,6 +101,24 @@ final class LimitTrials {
                 "input-record-too-large",
                 "setting.txt",
                 "longer than 1024 bytes");
+    }
+
+    private void csvField() throws Exception {
+        Path below = gzip("below.csv.gz", "id,text\n1,\"", RECORD_MIB - 1, "\"\n");
+        assertEquals((RECORD_MIB - 1 << 20) - 1 + "\n", result(run("csv", below)));
+        Path far = gzip("far.csv.gz", "id,text\n1,\"", 1_024, "\"\n");
+        refusedAtOnce(() -> run("csv", far), "input-record-too-large", "far.csv.gz", RECORD_LIMIT);
+    }
+
+    private void jsonValue() throws Exception {
+        for (String start : List.of("", "[")) {
+            String before = start + "{\"id\":1,\"text\":\"";
+            String after = start.isEmpty() ? "\"}\n" : "\"}]";
+            Path below = gzip("below.json.gz", before, RECORD_MIB / 2 - 1, after);
+            assertEquals((RECORD_MIB / 2 - 1 << 20) - 1 + "\n", result(run("json", below)));
+            Path far = gzip("far.json.gz", before, 1_024, after);
+            refusedAtOnce(() -> run("json", far), "input-record-too-large", "far.json.gz", RECORD_LIMIT);
+        }
     }
 
     private void jsonDepth() throws Exception {

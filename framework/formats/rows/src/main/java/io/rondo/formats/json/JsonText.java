@@ -1,5 +1,7 @@
 package io.rondo.formats.json;
 
+import io.rondo.plan.format.RecordLimit;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -63,7 +65,7 @@ final class JsonText implements Closeable {
         return new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts());
     }
 
-    /** Python writes NaN without quotes, and people a last comma. Strings need no limit, since their row has one. */
+    /** Python writes NaN without quotes, and people a last comma. The parser holds a string as two bytes a character. */
     static JsonFactory parsers() {
         return new JsonFactoryBuilder()
                 .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
@@ -71,13 +73,16 @@ final class JsonText implements Closeable {
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .disable(JsonFactory.Feature.CHARSET_DETECTION)
                 .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxStringLength(Integer.MAX_VALUE)
+                        .maxStringLength(RecordLimit.current().bytes() / Character.BYTES)
                         .build())
                 .build();
     }
 
     /** The parser's complaint, without the place and the advice that are meant for users of its API. */
     static String problem(JsonProcessingException e) {
+        if (e instanceof StreamConstraintsException && e.getOriginalMessage().startsWith("String value length")) {
+            return RecordLimit.current().exceededBy("a string, at two bytes a character,");
+        }
         return e.getOriginalMessage().replaceFirst(" \\([^(]*(\\[Source: |Feature ').*", "");
     }
 
