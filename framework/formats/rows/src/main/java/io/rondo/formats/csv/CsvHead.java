@@ -140,14 +140,23 @@ final class CsvHead {
         List<String> values = new ArrayList<>();
         for (int i = 0, from = at; i < parser.fields(); from = parser.separator(i++) + 1) {
             int to = beforeLineEnd(from, parser.separator(i));
-            raw.add(charset.decode(bytes, from, to));
+            raw.add(startOf(bytes, from, to));
             if (!oneLine) {
                 field.set(bytes, from, to, true);
             }
             boolean same = oneLine || field.end - field.start == to - from;
-            values.add(same ? raw.get(i) : charset.decode(field.bytes, field.start, field.end));
+            values.add(same ? raw.get(i) : startOf(field.bytes, field.start, field.end));
         }
         return new Row(at, next, parser.lines(), parser.fault(), raw, values);
+    }
+
+    /** Decodes a field up to the size of a window. A row is parsed in several syntaxes, and may be near its limit. */
+    private String startOf(byte[] bytes, int from, int to) {
+        int end = (int) Math.min(to, (long) from + CsvText.WINDOW);
+        while (end < to && (bytes[end] & 0xC0) == 0x80) { // within a character of UTF-8
+            end++;
+        }
+        return charset.decode(bytes, from, end);
     }
 
     /** The rows from which a dialect is judged. */

@@ -76,7 +76,8 @@ final class CsvText {
             if (filled >= most) {
                 throw tooLong(before > 0 ? "a quote is not closed, or its row" : "the row");
             }
-            capacity = (int) Math.min(most, Math.max(capacity, 2L * filled));
+            long wanted = Math.max(capacity, 2L * filled);
+            capacity = (int) (wanted + LINE_END < most ? wanted : most); // no further copy for the line end alone
             read();
         }
         return end > before;
