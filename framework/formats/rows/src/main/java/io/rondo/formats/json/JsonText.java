@@ -1,11 +1,10 @@
 package io.rondo.formats.json;
 
-import io.rondo.plan.format.RecordLimit;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -14,6 +13,7 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
