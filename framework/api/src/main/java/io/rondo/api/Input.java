@@ -2,6 +2,7 @@ package io.rondo.api;
 
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
+import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.format.GeneratedRecords;
 import io.rondo.plan.format.RangeSource;
 import java.util.List;
@@ -14,11 +15,39 @@ import java.util.Optional;
  *     least one. Names that begin with a dot or an underscore are skipped unless a path names them.
  * @param keyType the class of the keys that the format reads
  * @param valueType the class of the values that the format reads
+ * @param compression what {@link #compressed} has named, or the empty string
  */
-public record Input<K, V>(List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType)
+public record Input<K, V>(
+        List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType, String compression)
         implements Origin<K, V> {
     public Input {
         paths = List.copyOf(paths);
+    }
+
+    /** Files whose compression is not named. */
+    public Input(List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType) {
+        this(paths, format, keyType, valueType, "");
+    }
+
+    /**
+     * The same files, read with this compression whatever their names and first bytes say. Without it, the setting
+     * {@code rondo.input-compression} decides.
+     *
+     * @param name {@code gzip}, {@code bzip2}, {@code zstd}, {@code xz}, {@code deflate}, {@code lz4}, {@code snappy},
+     *     {@code compress} or {@code none}
+     * @throws IllegalPlan if the format does not decompress whole files, or the compression was named before
+     * @throws IllegalArgumentException if there is no such compression; the message lists them
+     */
+    public Input<K, V> compressed(String name) {
+        Compressions.requireReadable(name);
+        if (!compression.isEmpty()) {
+            throw new IllegalPlan("compressed repeats an earlier choice. Leave out one of the two.");
+        }
+        if (!format.decompresses()) {
+            throw new IllegalPlan("The files of " + format.name() + " are not decompressed as a whole. Leave out"
+                    + " compressed for " + name() + ".");
+        }
+        return new Input<>(paths, format, keyType, valueType, name);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.rondo.api.io;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A range of one input file.
@@ -12,10 +13,23 @@ import java.util.List;
  * @param length the number of bytes in the range
  * @param fileLength the number of bytes in the file
  * @param hosts as in {@link Split}
+ * @param compression the file's, if the program or a setting has named it; see {@link io.rondo.api.Input#compressed}
  */
-public record FileSlice(String uri, String identity, long start, long length, long fileLength, List<String> hosts)
+public record FileSlice(
+        String uri,
+        String identity,
+        long start,
+        long length,
+        long fileLength,
+        List<String> hosts,
+        Optional<String> compression)
         implements Split {
     public FileSlice {
         hosts = List.copyOf(hosts);
+    }
+
+    /** A range of a file whose compression is not named. */
+    public FileSlice(String uri, String identity, long start, long length, long fileLength, List<String> hosts) {
+        this(uri, identity, start, length, fileLength, hosts, Optional.empty());
     }
 }

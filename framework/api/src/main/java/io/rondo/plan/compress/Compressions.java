@@ -1,7 +1,9 @@
 package io.rondo.plan.compress;
 
+import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +15,10 @@ import java.util.regex.Pattern;
 /** Finds compressions by their name, by a file's name or by its first bytes. Loads classes only if they are needed. */
 public final class Compressions {
     /** How many bytes of a file {@link #ofHead} needs, unless the file is shorter. */
-    public static final int HEAD_BYTES = FileSignatures.BYTES;
+    public static final int HEAD_BYTES = FirstBlock.MAX_COMPRESSED;
+
+    private static final List<String> READABLE =
+            List.of("none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress");
 
     /** Known names by suffix. All but gzip are in rondo-compression. */
     private static final Map<String, String> BY_SUFFIX = Map.of(
@@ -35,6 +40,34 @@ public final class Compressions {
     /** The allowed names for outputs, in order. */
     public static List<String> names() {
         return List.of("none", "gzip", "bzip2", "zstd");
+    }
+
+    /** Throws IllegalArgumentException, which lists the names, unless inputs can have this compression. */
+    public static void requireReadable(String name) {
+        requireAmong(READABLE, name);
+    }
+
+    private static void requireAmong(List<String> names, String name) {
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "There is no compression called " + name + ". Choose one of: " + String.join(", ", names) + ".");
+        }
+    }
+
+    /** The compression of a slice's file: the one that was named, or else that of its suffix or of its first bytes. */
+    public static Optional<Decompression> of(InputFile file, FileSlice slice) throws IOException {
+        Optional<Decompression> declared = declared(slice);
+        return declared.isPresent() || slice.compression().isPresent() ? declared : ofHead(slice.uri(), file);
+    }
+
+    /** The same without reading the file. If it is empty and the slice names none, the first bytes decide. */
+    public static Optional<Decompression> declared(FileSlice slice) throws UnreadableInput {
+        if (slice.fileLength() == 0) {
+            return Optional.empty();
+        }
+        return slice.compression().isEmpty()
+                ? ofName(slice.uri())
+                : slice.compression().filter(name -> !name.equals("none")).map(Compressions::load);
     }
 
     /**
@@ -62,22 +95,41 @@ public final class Compressions {
     }
 
     /**
-     * Finds the compression of a file by its first bytes; empty if it is not compressed.
+     * Finds the compression of a file by its first bytes; empty if it is not compressed. A format without a signature
+     * is taken only if its first block decompresses.
      *
      * @throws UnreadableInput if the file is an archive or has another binary format
      */
     public static Optional<Decompression> ofHead(String uri, byte[] head, int length) throws UnreadableInput {
-        return FileSignatures.compression(uri, head, length).map(Compressions::load);
+        Optional<String> signed = FileSignatures.compression(uri, head, length);
+        if (signed.isPresent()) {
+            return signed.map(Compressions::load);
+        }
+        for (FirstBlock block : FileSignatures.possibleBlocks(head, length)) {
+            Decompression compression = load(block.compression());
+            if (block.decompresses(compression, head, length)) {
+                return Optional.of(compression);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Reads the first bytes of a file for {@link #ofHead(String, byte[], int)}. */
     public static Optional<Decompression> ofHead(String uri, InputFile file) throws IOException {
-        byte[] head = new byte[HEAD_BYTES];
+        byte[] head = head(file, FileSignatures.BYTES);
+        if (!FileSignatures.possibleBlocks(head, head.length).isEmpty()) {
+            head = head(file, HEAD_BYTES);
+        }
+        return ofHead(uri, head, head.length);
+    }
+
+    private static byte[] head(InputFile file, int most) throws IOException {
+        byte[] head = new byte[most];
         int length = 0;
         for (int read = 0; read >= 0 && length < head.length; length += Math.max(0, read)) {
             read = file.read(length, head, length, head.length - length);
         }
-        return ofHead(uri, head, length);
+        return Arrays.copyOf(head, length);
     }
 
     /**
@@ -86,10 +138,7 @@ public final class Compressions {
      * @throws IllegalArgumentException for an unknown name; the message lists the known ones
      */
     public static Optional<Compression> named(String name) {
-        if (!names().contains(name)) {
-            throw new IllegalArgumentException(
-                    "There is no compression called " + name + ". Choose one of: " + String.join(", ", names()) + ".");
-        }
+        requireAmong(names(), name);
         return name.equals("none") ? Optional.empty() : Optional.of((Compression) load(name));
     }
 

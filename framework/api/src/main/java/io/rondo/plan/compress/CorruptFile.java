@@ -4,6 +4,9 @@ package io.rondo.plan.compress;
 public final class CorruptFile extends UnreadableInput {
     private static final long serialVersionUID = 1L;
 
+    private static final String NAME_IT =
+            " If it has another compression or none, say so: -D rondo.input-compression=none, or compressed(\"none\").";
+
     /**
      * @param uri the file
      * @param position the position in the compressed file near the damage
@@ -12,7 +15,8 @@ public final class CorruptFile extends UnreadableInput {
     public CorruptFile(String uri, long position, String what, Throwable cause) {
         super(
                 "The file " + uri + " cannot be decompressed: " + what + ", at or near byte " + position
-                        + " of the compressed file.",
+                        + " of the compressed file."
+                        + (position < FileSignatures.BYTES ? NAME_IT : ""),
                 cause);
     }
 

@@ -3,8 +3,8 @@ package io.rondo.plan.compress;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.zip.Inflater;
 
 /**
  * Recognises compressed and other binary files by their first bytes, which are those that the Unix command {@code file}
- * looks for. No text in UTF-8 begins like this.
+ * looks for.
  */
 final class FileSignatures {
     /** How many bytes are compared; a tar archive has its mark at byte 257. */
@@ -25,18 +25,24 @@ final class FileSignatures {
     /** A block has several parts only if it exceeds the codec's buffer, which is taken to hold at least so many bytes. */
     private static final int MIN_PART = 512;
 
+    /** Deflate's blocks state no length, so as many bytes as its window holds stand for the first. */
+    private static final int DEFLATE_WINDOW = 32 << 10;
+
+    /** In hexadecimal; a dot stands for any digit. */
     private static final List<Signature> KNOWN = List.of(
             compression("gzip", 0, "1f8b08"),
-            compression("bzip2", 4, "314159265359"),
-            compression("bzip2", 4, "177245385090"),
+            compression("bzip2", 0, "425a683.314159265359"),
+            compression("bzip2", 0, "425a683.177245385090"),
             compression("zstd", 0, "28b52ffd"),
             compression("xz", 0, "fd377a585a00"),
             compression("lz4", 0, "04224d18"),
             compression("lz4", 0, "02214c18"),
             compression("snappy", 0, "ff060000734e61507059"),
-            compression("compress", 0, "1f9d"),
-            other("an lzop file", 0, "894c5a4f"),
-            other("an lzma file", 0, "5d0000"),
+            compression("compress", 0, "1f9d8."), // the third byte has the length of the codes, up to 16
+            compression("compress", 0, "1f9d90"),
+            other("an lzop file", 0, "894c5a4f000d0a1a"),
+            other("an lzma file", 0, "5d0000....ffffffffffffffff00"), // of unknown length
+            other("an lzma file", 0, "5d0000..............00000000"),
             other("an lzip file", 0, "4c5a495001"),
             other("a ZIP archive", 0, "504b0304"),
             other("a 7z archive", 0, "377abcaf271c"),
@@ -50,23 +56,32 @@ final class FileSignatures {
     private FileSignatures() {}
 
     /** @param compression the name of a compression, or null for files that cannot be read as lines */
-    private record Signature(String compression, String description, int offset, byte[] bytes) {
+    private record Signature(String compression, String description, int offset, String hex) {
         boolean matches(byte[] buffer, int length) {
-            int end = offset + bytes.length;
-            return length >= end && Arrays.equals(buffer, offset, end, bytes, 0, bytes.length);
+            if (length < offset + hex.length() / 2) {
+                return false;
+            }
+            for (int i = 0; i < hex.length(); i++) {
+                int both = buffer[offset + i / 2];
+                int digit = (i % 2 == 0 ? both >> 4 : both) & 0xF;
+                if (hex.charAt(i) != '.' && hex.charAt(i) != Character.forDigit(digit, 16)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
     private static Signature compression(String name, int offset, String hex) {
-        return new Signature(name, name, offset, HexFormat.of().parseHex(hex));
+        return new Signature(name, name, offset, hex);
     }
 
     private static Signature other(String description, int offset, String hex) {
-        return new Signature(null, description, offset, HexFormat.of().parseHex(hex));
+        return new Signature(null, description, offset, hex);
     }
 
     /**
-     * The name of the compression of a file that begins with these bytes; empty if it may be text.
+     * The name of the compression of a file that begins with its signature; else empty.
      *
      * @throws UnreadableInput for archives and other files without lines
      */
@@ -84,10 +99,7 @@ final class FileSignatures {
             throw new UnreadableInput("The file " + uri + " is compressed with Brotli by its name, which cannot be read"
                     + " here. Unpack it first.");
         }
-        if (length < 8) {
-            return Optional.empty();
-        }
-        if ((ByteBuffer.wrap(head).getInt() & 0xF0FFFFFF) == 0x502A4D18) {
+        if (length >= 8 && (ByteBuffer.wrap(head).getInt() & 0xF0FFFFFF) == 0x502A4D18) {
             // A skippable frame, with which pzstd begins. LZ4 has the same, so what follows decides, if it is in sight.
             long next = 8
                     + Integer.toUnsignedLong(
@@ -96,11 +108,24 @@ final class FileSignatures {
             byte[] rest = Arrays.copyOfRange(head, (int) Math.min(next, end), end);
             return compression(uri, rest, rest.length).filter("lz4"::equals).or(() -> Optional.of("zstd"));
         }
-        return isZlib(head, Math.min(length, BYTES)) ? Optional.of("deflate") : hadoopBlocks(head, length);
+        return Optional.empty();
+    }
+
+    /**
+     * The formats without a signature as which a file that begins with these bytes is worth a trial. Few files are, so
+     * most need no decoder to be loaded.
+     */
+    static List<FirstBlock> possibleBlocks(byte[] head, int length) {
+        if (length < 8) {
+            return List.of();
+        }
+        return beginsAsZlib(head, Math.min(length, BYTES))
+                ? List.of(new FirstBlock("deflate", DEFLATE_WINDOW))
+                : hadoopBlocks(head, length);
     }
 
     /** The two bytes of zlib's header may also begin a text, so what follows them is decompressed on trial. */
-    private static boolean isZlib(byte[] head, int length) {
+    private static boolean beginsAsZlib(byte[] head, int length) {
         if (head[0] != 0x78 || mayBeText(head, length)) {
             return false;
         }
@@ -124,7 +149,7 @@ final class FileSignatures {
      * Hadoop's Snappy and LZ4 files have no mark. They begin with the length of a block and the compressed length of
      * its first part. Snappy then gives the part's own length, and LZ4 its sequences.
      */
-    private static Optional<String> hadoopBlocks(byte[] head, int length) {
+    private static List<FirstBlock> hadoopBlocks(byte[] head, int length) {
         int block = ByteBuffer.wrap(head).getInt(0);
         int part = ByteBuffer.wrap(head).getInt(4);
         if (block <= 0
@@ -132,7 +157,7 @@ final class FileSignatures {
                 || part < 2
                 || part > Math.min(1 << 19, block + block / 6 + 32)
                 || length < Math.min(BYTES, 8 + part)) {
-            return Optional.empty();
+            return List.of();
         }
         int declared = 0;
         for (int i = 8; i < Math.min(length, 12); i++) {
@@ -141,11 +166,15 @@ final class FileSignatures {
                 break;
             }
         }
+        List<FirstBlock> possible = new ArrayList<>();
         if (declared == block || declared == SNAPPY_PART) {
-            return Optional.of("snappy");
+            possible.add(new FirstBlock("snappy", block));
         }
         ByteBuffer sequences = ByteBuffer.wrap(head, 8, Math.min(part, BYTES - 8));
-        return isLz4(sequences, block, 8 + part <= BYTES) ? Optional.of("lz4") : Optional.empty();
+        if (isLz4(sequences, block, 8 + part <= BYTES)) {
+            possible.add(new FirstBlock("lz4", block));
+        }
+        return possible;
     }
 
     /**
@@ -188,7 +217,7 @@ final class FileSignatures {
         boolean whole = false; // the last character may be cut
         return !StandardCharsets.UTF_8
                 .newDecoder()
-                .decode(ByteBuffer.wrap(head, 0, length), characters, whole)
+                .decode(ByteBuffer.wrap(head, 0, Math.min(length, BYTES)), characters, whole)
                 .isError();
     }
 }

@@ -23,18 +23,18 @@ public abstract class LineReader<K, V> implements RecordReader<K, V> {
     }
 
     LineReader(InputFile file, FileSlice slice, LineEnds ends) throws IOException {
-        Optional<Decompression> compression =
-                slice.fileLength() == 0 ? Optional.empty() : Compressions.ofName(slice.uri());
+        Optional<Decompression> compression = Compressions.declared(slice);
+        boolean named = slice.compression().isPresent();
         LineScanner plain = null;
         if (compression.isEmpty()) {
             plain = new LineScanner(file, slice, ends);
             // A file is cut into slices only after its first bytes were looked at.
             boolean whole = slice.start() == 0 && slice.length() >= slice.fileLength();
-            compression = whole ? plain.compression(slice.uri()) : Optional.empty();
+            compression = whole && !named ? plain.compression(slice.uri()) : Optional.empty();
         }
         compressed = compression.isPresent() ? new DecompressedSlice(compression.get(), file, slice) : null;
         lines = compressed == null ? plain : new LineScanner(compressed, slice, ends);
-        if (compressed != null && slice.start() == 0) {
+        if (compressed != null && slice.start() == 0 && !named) {
             requireLinesWithin(slice.uri());
         }
     }

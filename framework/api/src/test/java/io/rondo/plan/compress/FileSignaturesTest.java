@@ -27,8 +27,10 @@ class FileSignaturesTest {
                 Optional.of("lz4"), of("00010000" + "0000000f" + "1f610100ffffffff00" + "50", "aaaaa and more parts"));
     }
 
-    private static Optional<String> of(String hex, String text) throws UnreadableInput {
+    private static Optional<String> of(String hex, String text) {
         byte[] file = HexFormat.of().parseHex(hex + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
-        return FileSignatures.compression("part-00000", file, file.length);
+        return FileSignatures.possibleBlocks(file, file.length).stream()
+                .map(FirstBlock::compression)
+                .findFirst();
     }
 }

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -37,9 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Written records can be read again, and failures of the disk are distinguished from failures of user code. */
 class OutputFormatsTest {
-    /** Random bytes at the start of a file may be a byte order mark, or the signature of a compression. */
-    private static final String FIRST_LINE = "the first line";
-
     private static final class Memory implements OutputFile {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -163,8 +162,6 @@ class OutputFormatsTest {
         Memory file = new Memory();
         List<Map.Entry<String, String>> expected = new ArrayList<>();
         try (RecordWriter<String, String> out = new TextTable<String, String>().open(file)) {
-            out.write(FIRST_LINE, "");
-            expected.add(Map.entry(FIRST_LINE, ""));
             for (byte[] key : keys) {
                 String name = Utf8.decode(key, 0, key.length);
                 String text = Utf8.decode(value, 0, value.length);
@@ -174,6 +171,7 @@ class OutputFormatsTest {
         }
         List<Map.Entry<String, String>> found = new ArrayList<>();
         byte[] bytes = file.bytes.toByteArray();
+        assumeNoByteOrderMark(bytes);
         try (RecordReader<String, String> in = new KeyValueLines().open(new Stored(bytes), all(bytes))) {
             while (in.next()) {
                 found.add(Map.entry(in.key(), in.value()));
@@ -187,12 +185,12 @@ class OutputFormatsTest {
     void viewsAreReadAndWrittenLikeStrings(@ForAll @Size(max = 20) List<@net.jqwik.api.From("lines") byte[]> lines)
             throws Exception {
         Memory input = new Memory();
-        input.bytes.writeBytes((FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8));
         for (byte[] line : lines) {
             input.write(line, 0, line.length);
             input.write(new byte[] {'\n'}, 0, 1);
         }
         byte[] bytes = input.bytes.toByteArray();
+        assumeNoByteOrderMark(bytes);
         for (InputFormat<?, ?> format : List.of(new KeyValueLines(), new TextLines(), new ByteLines())) {
             InputFormat<?, ?> views = format.asViews().orElseThrow();
             for (OutputFormat<Object, Object> written : List.of(new TextTable<>(), new TextValues<>())) {
@@ -200,6 +198,11 @@ class OutputFormatsTest {
                 assertArrayEquals(copied(format, bytes, written), copied(views, bytes, written), format.name());
             }
         }
+    }
+
+    /** A mark at the start of a file is no part of its text. */
+    private static void assumeNoByteOrderMark(byte[] file) {
+        Assume.that(!HexFormat.of().formatHex(file).matches("(efbbbf|fffe..00|feff00).*"));
     }
 
     @Provide

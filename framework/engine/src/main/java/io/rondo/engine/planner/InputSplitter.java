@@ -20,6 +20,7 @@ import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -40,14 +41,21 @@ public final class InputSplitter {
 
     private final Function<String, Storage> storages;
     private final long splitBytes;
+    private final Map<String, String> settings;
 
     /**
      * @param storages finds the storage of a URI
      * @param splitBytes the size up to which slices are packed together
      */
     public InputSplitter(Function<String, Storage> storages, long splitBytes) {
+        this(storages, splitBytes, Map.of());
+    }
+
+    /** @param settings those of the job, which may name the compression of its inputs */
+    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings) {
         this.storages = storages;
         this.splitBytes = splitBytes;
+        this.settings = settings;
     }
 
     /** @param resolve turns a path of the plan into a URI */
@@ -92,10 +100,11 @@ public final class InputSplitter {
     private List<InputSplit> fromFiles(int input, Input<?, ?> description, Function<String, String> resolve) {
         Packer packer = new Packer(input);
         InputFiles files = new InputFiles(storages, resolve);
+        Optional<String> compression = WholeFiles.namedCompression(description, settings);
         for (String path : description.paths()) {
             try {
                 for (InputFiles.Found found : files.of(path)) {
-                    add(packer, found.storage(), found.file(), description.format());
+                    add(packer, found, description.format(), compression);
                 }
             } catch (UnreadableInput e) {
                 throw new RondoException(ErrorKind.USER, "input-unreadable", e.getMessage(), e);
@@ -107,27 +116,30 @@ public final class InputSplitter {
         return packer.finish();
     }
 
-    private void add(Packer packer, Storage storage, Storage.Entry file, InputFormat<?, ?> format) throws IOException {
+    private void add(Packer packer, InputFiles.Found found, InputFormat<?, ?> format, Optional<String> compression)
+            throws IOException {
+        Storage storage = found.storage();
+        Storage.Entry file = found.file();
         List<FileSlice> blocks = storage.blocks(file);
         long most = Math.max(MIN_SLICE_BYTES, splitBytes);
-        Optional<Decompression> named = format.decompresses() ? Compressions.ofName(file.uri()) : Optional.empty();
+        List<String> hosts = blocks.isEmpty() ? List.of() : blocks.get(0).hosts();
+        FileSlice all = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), hosts, compression);
+        Optional<Decompression> named = format.decompresses() ? Compressions.declared(all) : Optional.empty();
         // A task that reads a later slice cannot see the first bytes, so a file that only they tell stays whole.
         boolean whole = named.isEmpty()
+                && compression.isEmpty()
                 && format.decompresses()
                 && (blocks.size() > 1 || file.length() > most)
                 && compressed(storage, blocks);
         if (blocks.isEmpty()) {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
         } else if (format.splittable() && named.isEmpty() && !whole) {
-            blocks.forEach(block -> cut(block, most, 1, packer));
+            blocks.forEach(block -> cut(block, compression, most, 1, packer));
         } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
             // Compressed bytes take longer to process, so the pieces are smaller.
-            blocks.forEach(block -> cut(block, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
+            blocks.forEach(block -> cut(block, compression, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
         } else {
-            List<String> hosts = blocks.get(0).hosts();
-            packer.add(
-                    new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), hosts),
-                    named.isPresent() || whole ? GROWTH * file.length() : file.length());
+            packer.add(all, named.isPresent() || whole ? GROWTH * file.length() : file.length());
         }
     }
 
@@ -150,12 +162,12 @@ public final class InputSplitter {
     }
 
     /** Cuts a block into slices of at most so many bytes, each of which counts {@code growth} times. */
-    private static void cut(FileSlice block, long most, int growth, Packer packer) {
+    private static void cut(FileSlice block, Optional<String> compression, long most, int growth, Packer packer) {
         long end = block.start() + block.length();
         for (long start = block.start(); start < end; start += Math.min(most, end - start)) {
             long length = Math.min(most, end - start);
             packer.add(
-                    new FileSlice(block.uri(), block.identity(), start, length, block.fileLength(), block.hosts()),
+                    new FileSlice(block.uri(), block.identity(), start, length, block.fileLength(), block.hosts(), compression),
                     growth * length);
         }
     }

@@ -11,7 +11,6 @@ import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.SplitReader;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -29,14 +28,7 @@ public final class SideInputs {
     public static <K, V> RecordReader<K, V> read(
             Input<K, V> input, Map<String, String> settings, Function<String, Storage> storages, Runnable progress)
             throws IOException {
-        InputFiles files = new InputFiles(storages, SideInputs::uri);
-        List<FileSlice> slices = new ArrayList<>();
-        for (String path : input.paths()) {
-            for (InputFiles.Found found : files.of(path)) {
-                Storage.Entry file = found.file();
-                slices.add(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of()));
-            }
-        }
+        List<FileSlice> slices = WholeFiles.of(input, settings, storages, SideInputs::uri);
         return (RecordReader<K, V>) SplitReader.of(
                 new InputPlan<>(InputPlan.configured(input, settings)),
                 new InputSplit(0, slices),

@@ -3,6 +3,8 @@ package io.rondo.engine.planner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Text;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
@@ -98,6 +101,26 @@ class InputSplitterTest {
             out.write(bytes);
         }
         assertEquals(List.of(Files.size(packed)), lengths(packed, 10_000));
+    }
+
+    @Test
+    void theProgramOrElseTheSettingNamesTheCompressionOfEachSlice(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("plain.gz"), new byte[25_000]);
+        Input<Long, String> lines = Text.lines(file.toUri().toString());
+        assertEquals(List.of("auto"), compressions(lines, "auto"));
+        assertEquals(List.of("none", "none", "none"), compressions(lines, "none"));
+        assertEquals(List.of("none", "none", "none"), compressions(lines.compressed("none"), "gzip"));
+        assertThrows(IllegalArgumentException.class, () -> lines.compressed("zip"));
+        assertThrows(IllegalPlan.class, () -> lines.compressed("none").compressed("gzip"));
+    }
+
+    private static List<String> compressions(Input<?, ?> input, String setting) {
+        Program program = (plan, args) -> plan.read(input).write(Text.table("out"));
+        var splitter = new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting));
+        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+                .flatMap(split -> split.slices().stream())
+                .map(slice -> slice.compression().orElse("auto"))
+                .toList();
     }
 
     private static List<Long> lengths(Path file, long splitBytes) {

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -102,7 +103,38 @@ class CompressedLinesTest {
     }
 
     private static List<String> readWhole(String name, byte[] file) throws Exception {
-        FileSlice slice = new FileSlice("memory:/" + name, "", 0, file.length, file.length, List.of());
+        return readWhole(name, file, Optional.empty());
+    }
+
+    @Test
+    void aNamedCompressionOverridesSuffixAndSignature() throws Exception {
+        byte[] text = "BZh91AY&SY\nmore\n".getBytes(StandardCharsets.US_ASCII);
+        String refusal = assertThrows(CorruptFile.class, () -> readWhole("data", text)).getMessage();
+        assertTrue(refusal.contains("rondo.input-compression=none"), refusal);
+        for (String name : List.of("data", "data.xz", "data.lzo")) {
+            assertEquals(lines(text), readWhole(name, text, Optional.of("none")));
+            assertEquals(lines(text), readWhole(name, CompressedPieces.GZIP.pack(text), Optional.of("gzip")));
+        }
+    }
+
+    /** Hadoop's two lengths, and then Snappy's length or the first sequences of LZ4; or the header of zlib. */
+    @ParameterizedTest
+    @ValueSource(strings = {"000001900000012c9003", "000002000000012cf0f6", "789c00e80317fc"})
+    void aFileThatOnlyBeginsLikeAFormatWithoutSignatureIsText(String first) throws Exception {
+        byte[] start = HexFormat.of().parseHex(first);
+        byte[] file = Arrays.copyOf(start, start.length + 400);
+        Arrays.fill(file, start.length, file.length, (byte) 'z');
+        assertEquals(readWhole("data", file, Optional.of("none")), readWhole("data", file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0000000300000005030861620a", "00000003000000043061620a"})
+    void blocksOfHadoopAreKnownSinceTheyDecompress(String file) throws Exception {
+        assertEquals(List.of("ab"), readWhole("part-00000", HexFormat.of().parseHex(file)));
+    }
+
+    private static List<String> readWhole(String name, byte[] file, Optional<String> compression) throws Exception {
+        FileSlice slice = new FileSlice("memory:/" + name, "", 0, file.length, file.length, List.of(), compression);
         List<String> lines = new ArrayList<>();
         try (RecordReader<Long, String> reader = new TextLines().open(new MemoryFile(file, 100), slice)) {
             while (reader.next()) {
@@ -156,7 +188,7 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "a", "PK", "BZh", "BZh91AY&S", "SEQ of events", "PAR1S", "Obj", "ORC army", "Rar!", "gz\n"})
+            strings = {"", "a", "PK", "BZh", "BZh91AY&S", "SEQ of events", "PAR1S", "Obj", "ORC army", "Rar!", "gz\n", "key 1AY&SY", "BZhs1AY&SY", "]\0\0 and so on"})
     void textThatAlmostBeginsLikeABinaryFileIsText(String text) throws Exception {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         assertEquals(lines(bytes), readWhole("data", bytes));

@@ -158,6 +158,12 @@ public enum SettingKey {
             "",
             SettingRule.TEXT,
             "Options for CSV inputs that the program leaves open, such as skip=2 charset=windows-1250 short-rows."),
+    INPUT_COMPRESSION(
+            "rondo.input-compression",
+            "auto",
+            SettingRule.oneOf("auto", "none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress"),
+            "Compression of text inputs if the program names none, such as gzip or none;"
+                    + " auto goes by each file's suffix and first bytes."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
     QUEUE(
             "rondo.queue",

@@ -29,6 +29,7 @@ public final class Settings {
             SettingKey.FOLD_BUFFER,
             SettingKey.MAX_REJECTS,
             SettingKey.MAX_RECORD_SIZE,
+            SettingKey.INPUT_COMPRESSION,
             SettingKey.OUTPUT_COMPRESSION,
             SettingKey.QUEUE,
             SettingKey.REDUCERS,

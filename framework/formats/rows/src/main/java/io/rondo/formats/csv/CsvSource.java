@@ -39,8 +39,7 @@ final class CsvSource implements Closeable {
         this.slice = slice;
         // A file is cut into slices only after its first bytes were looked at.
         boolean uncut = slice.start() == 0 && slice.length() >= slice.fileLength();
-        Optional<Decompression> named = Compressions.ofName(slice.uri());
-        compression = named.isEmpty() && uncut ? Compressions.ofHead(slice.uri(), file) : named;
+        compression = uncut ? Compressions.of(file, slice) : Compressions.declared(slice);
     }
 
     /** Opens the text at the start of the file. */
@@ -66,7 +65,7 @@ final class CsvSource implements Closeable {
     }
 
     private FileSlice firstByte() {
-        return new FileSlice(slice.uri(), slice.identity(), 0, 1, slice.fileLength(), slice.hosts());
+        return new FileSlice(slice.uri(), slice.identity(), 0, 1, slice.fileLength(), slice.hosts(), slice.compression());
     }
 
     private static byte[] peek(InputStream in) throws IOException {
@@ -78,7 +77,7 @@ final class CsvSource implements Closeable {
 
     /** What was compressed may be an archive, or a file that was compressed before. */
     private void requireText(byte[] first) throws IOException {
-        Optional<Decompression> inner = Compressions.ofHead(slice.uri(), first, first.length);
+        Optional<Decompression> inner = slice.compression().isPresent() ? Optional.empty() : Compressions.ofHead(slice.uri(), first, first.length);
         if (inner.isPresent()) {
             throw new UnreadableInput("The file " + slice.uri() + " is compressed twice: it holds "
                     + inner.get().name() + " data. Decompress it once first.");

@@ -46,8 +46,7 @@ final class JsonText implements Closeable {
     /** @param slice any of the file's */
     JsonText(InputFile file, FileSlice slice) throws IOException {
         fileLength = slice.fileLength();
-        Optional<Decompression> named = Compressions.ofName(slice.uri());
-        Optional<Decompression> compression = named.isPresent() ? named : Compressions.ofHead(slice.uri(), file);
+        Optional<Decompression> compression = Compressions.of(file, slice);
         decompressed = compression.isEmpty() ? null : new DecompressedSlice(compression.get(), file, whole(slice));
         in = decompressed == null
                 ? FileStreams.range(file, 0, fileLength)
@@ -62,7 +61,7 @@ final class JsonText implements Closeable {
     }
 
     static FileSlice whole(FileSlice slice) {
-        return new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts());
+        return new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts(), slice.compression());
     }
 
     /** Python writes NaN without quotes, and people a last comma. The parser holds a string as two bytes a character. */
