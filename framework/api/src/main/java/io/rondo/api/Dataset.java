@@ -241,11 +241,48 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 
     /**
-     * Writes each record to a directory within the output.
+     * Writes each record to a directory for its value of a column, as Hive and Spark do: {@code write(output,
+     * "country", Sale::country)} fills {@code country=NL}. A component of that name is left out of files with columns,
+     * since readers take it from the directory.
+     *
+     * @param value gives text, a number, a boolean, an enum, a UUID or a value of {@code java.time}. Null and the empty
+     *     string become {@code __HIVE_DEFAULT_PARTITION__}, which is read as null.
+     * @return this dataset
+     */
+    Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value);
+
+    /** The same by two columns, the outer directory first. */
+    Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue);
+
+    /** The same by three columns. */
+    Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue,
+            String third,
+            Function1<? super V, ?> thirdValue);
+
+    /**
+     * The same by any number of columns.
+     *
+     * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
+     */
+    Dataset<K, V> write(
+            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
+
+    /**
+     * Writes each record to a directory within the output, and leaves its columns as they are.
      *
      * @param directory gives its name, such as {@code country=NL} or {@code year=2024/month=1}. Null and the empty name
      *     become {@code null}. What would hide a directory or leave the output is escaped as Hive does: {@code ..}
-     *     becomes {@code %2E.}. A task may write to 10,000 directories, and leaves one file in each.
+     *     becomes {@code %2E.}. A task may write to 200,000 directories, and leaves one file in each.
      * @return this dataset
      */
     Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory);

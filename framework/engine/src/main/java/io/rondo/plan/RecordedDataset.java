@@ -20,10 +20,13 @@ import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.ResultTypes;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Action.Code;
+import io.rondo.plan.graph.ColumnDirectories;
 import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.StepTypes;
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -465,6 +468,58 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     public Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory) {
         Refusals.requireArgument(directory, "write");
         flow.plan().write(use("write", sink), sink, Optional.of((Function1<Object, String>) directory));
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value) {
+        return writeByEach(sink, Arrays.asList(column), Arrays.asList(value));
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue) {
+        return writeByEach(sink, Arrays.asList(first, second), Arrays.asList(firstValue, secondValue));
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue,
+            String third,
+            Function1<? super V, ?> thirdValue) {
+        return writeByEach(
+                sink, Arrays.asList(first, second, third), Arrays.asList(firstValue, secondValue, thirdValue));
+    }
+
+    private Dataset<K, V> writeByEach(
+            Output<? super K, ? super V> sink, List<String> columns, List<Function1<? super V, ?>> functions) {
+        functions.forEach(function -> Refusals.requireArgument(function, "write"));
+        return write(sink, columns, record -> {
+            List<Object> values = new ArrayList<>(functions.size());
+            for (Function1<? super V, ?> function : functions) {
+                values.add(function.apply(record));
+            }
+            return values;
+        });
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values) {
+        Refusals.requireArgument(columns, "write");
+        Refusals.requireArgument(values, "write");
+        Flow written = use("write", sink);
+        var directories = new ColumnDirectories(columns, (Function1<Object, List<?>>) values);
+        Output<?, ?> files = new Output<>(sink.path(), sink.format().withoutColumns(List.copyOf(columns)));
+        flow.plan().write(written, files, Optional.of(directories));
         return this;
     }
 }

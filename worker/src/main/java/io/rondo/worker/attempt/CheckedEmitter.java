@@ -9,6 +9,7 @@ import io.rondo.plan.batch.Column;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.RefusedDirectory;
 import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 
@@ -125,8 +126,10 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
         return new RondoException(
                 ErrorKind.USER,
                 "not-serialisable",
-                "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". "
-                        + FailureReports.describe(e),
+                e instanceof RefusedDirectory
+                        ? e.getMessage()
+                        : "A record that was emitted cannot be written: its key is " + key + ", its value " + value
+                                + ". " + FailureReports.describe(e),
                 e);
     }
 

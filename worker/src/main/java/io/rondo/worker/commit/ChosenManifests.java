@@ -16,14 +16,14 @@ public final class ChosenManifests {
 
     private ChosenManifests() {}
 
-    /** Hands them over in the order of stages and tasks, and returns the job's counters. */
+    /** Hands them over in pieces, in the order of stages and tasks, and returns the job's counters. */
     public static Map<String, Long> read(
             JobMasterClient master, FileStore store, String job, Consumer<TaskManifest> each) {
         Manifests page;
         int from = 0;
         do {
             page = master.call(WorkerProtocol.LIST_MANIFESTS, new ListManifests(job, from), TIMEOUT);
-            page.manifests().forEach(ref -> each.accept(TaskManifest.read(ref, store::readChunk)));
+            page.manifests().forEach(ref -> TaskManifest.read(ref, store::readChunk, each));
             from = page.next();
         } while (from >= 0);
         return page.counters();

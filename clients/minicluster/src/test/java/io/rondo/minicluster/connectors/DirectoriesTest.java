@@ -198,7 +198,7 @@ class DirectoriesTest {
 
     @Test
     void tooManyDirectoriesAndTooLongNamesAreRefused() {
-        assertTrue(refusal(n -> "d" + n).contains("more than 10000 directories"));
+        assertTrue(refusal(n -> "d" + n).contains("more than 200000 directories"));
         assertTrue(refusal(n -> "😀".repeat(64)).contains("too long a name"));
         assertTrue(refusal(n -> "a/".repeat(32) + "a").contains("too long a name"));
     }
@@ -206,7 +206,7 @@ class DirectoriesTest {
     private String refusal(Function1<Long, String> names) {
         return assertThrows(
                         IllegalArgumentException.class,
-                        () -> run((plan, args) -> numbers(plan, 10_001).write(Text.values(args.get(0)), names)))
+                        () -> run((plan, args) -> numbers(plan, 200_001).write(Text.values(args.get(0)), names)))
                 .getMessage();
     }
 

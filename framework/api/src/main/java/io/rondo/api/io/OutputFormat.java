@@ -2,6 +2,7 @@ package io.rondo.api.io;
 
 import io.rondo.api.codec.ByteView;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** How records are written to a file. For a format of your own, give it to an {@link io.rondo.api.Output}. */
@@ -54,6 +55,14 @@ public interface OutputFormat<K, V> {
      */
     default Optional<OutputFormat<K, V>> compressedWithin(String compression) {
         return Optional.empty();
+    }
+
+    /**
+     * The format for files whose directories hold these columns. A format with columns leaves them out. Called before
+     * {@link #forValues}.
+     */
+    default OutputFormat<K, V> withoutColumns(List<String> columns) {
+        return this;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -60,6 +61,11 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
     public String suffix() {
         return format.suffix()
                 + Compressions.named(compression).map(Compression::suffix).orElse("");
+    }
+
+    @Override
+    public OutputFormat<K, V> withoutColumns(List<String> columns) {
+        return new CompressedOutput<>(format.withoutColumns(columns), compression);
     }
 
     @Override

@@ -13,10 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Holds a task's records by directory, so that their files can be written one after the other: an open Parquet or
@@ -25,20 +26,23 @@ import java.util.Map;
  */
 final class DirectoryBuffer implements Closeable {
     /** Each directory adds a file to the task's manifest, whose size is limited. */
-    static final int MAX_DIRECTORIES = 10_000;
+    static final int MAX_DIRECTORIES = 200_000;
 
     private static final int MAX_BYTES = 8 << 20;
-    private static final int FIRST_CAPACITY = 64;
+    private static final int FIRST_CAPACITY = 32;
 
     private final ObjectEncoding keys;
     private final ObjectEncoding values;
     private final Path scratch;
+    private final UnaryOperator<String> paths;
     private final Map<String, Directory> directories = new LinkedHashMap<>();
     private long buffered;
     /** Null until the buffer is full. */
     private FileChannel file;
 
-    DirectoryBuffer(StepTypes types, Path scratch) {
+    /** @param paths gives the path for a directory's name */
+    DirectoryBuffer(StepTypes types, Path scratch, UnaryOperator<String> paths) {
+        this.paths = paths;
         this.keys = new ObjectEncoding(types.keys());
         this.values = new ObjectEncoding(types.values());
         this.scratch = scratch;
@@ -57,10 +61,10 @@ final class DirectoryBuffer implements Closeable {
 
     private Directory newDirectory(String name) {
         if (directories.size() == MAX_DIRECTORIES) {
-            throw new IllegalArgumentException("A task writes to more than " + MAX_DIRECTORIES
+            throw new RefusedDirectory("A task writes to more than " + MAX_DIRECTORIES
                     + " directories. Name fewer, or group the records by their directory first, with more reducers.");
         }
-        return new Directory(DirectoryNames.path(name));
+        return new Directory(paths.apply(name));
     }
 
     private void spill() throws IOException {
@@ -77,8 +81,15 @@ final class DirectoryBuffer implements Closeable {
         buffered = 0;
     }
 
-    Collection<Directory> directories() {
-        return directories.values();
+    /** Removes the next directory, so that its memory is free once it is written. Null after the last. */
+    Directory take() {
+        Iterator<Directory> left = directories.values().iterator();
+        if (!left.hasNext()) {
+            return null;
+        }
+        Directory next = left.next();
+        left.remove();
+        return next;
     }
 
     @Override

@@ -25,7 +25,7 @@ final class DirectoryNames {
     /**
      * The relative path for a name that is not empty.
      *
-     * @throws IllegalArgumentException if file systems do not allow so long a path
+     * @throws RefusedDirectory if file systems do not allow so long a path
      */
     static String path(String name) {
         StringBuilder path = new StringBuilder();
@@ -55,12 +55,13 @@ final class DirectoryNames {
                 || first && (c == '.' || c == '_' || name.startsWith("part-m-", at) || name.startsWith("part-r-", at));
     }
 
-    private static String checked(String path) {
+    /** Returns a path that is escaped already, unless it is too long. */
+    static String checked(String path) {
         List<String> names = List.of(path.split("/"));
         if (names.size() > MAX_DEPTH
                 || bytes(path) > MAX_PATH_BYTES
                 || names.stream().anyMatch(name -> bytes(name) > MAX_NAME_BYTES)) {
-            throw new IllegalArgumentException("The directory " + path.substring(0, path.offsetByCodePoints(0, SHOWN))
+            throw new RefusedDirectory("The directory " + path.substring(0, path.offsetByCodePoints(0, SHOWN))
                     + "… has too long a name. The limits are " + MAX_NAME_BYTES + " bytes a level, " + MAX_DEPTH
                     + " levels, and " + MAX_PATH_BYTES + " bytes in all.");
         }

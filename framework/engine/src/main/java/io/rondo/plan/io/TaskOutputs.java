@@ -11,6 +11,7 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.graph.ColumnDirectories;
 import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
@@ -131,7 +132,10 @@ public final class TaskOutputs implements Closeable {
 
     private OpenOutput toDirectories(int output, OutputPlan<Object, Object> plan) throws IOException {
         Function1<Object, String> names = plan.directory().orElseThrow();
-        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch()));
+        DirectoryBuffer buffer = held(new DirectoryBuffer(
+                plan.types(),
+                host.scratch(),
+                names instanceof ColumnDirectories ? DirectoryNames::checked : DirectoryNames::path));
         Emitter<Object, Object> emitter = (key, value) -> {
             try {
                 buffer.add(directory(names, value), key, value);
@@ -140,7 +144,7 @@ public final class TaskOutputs implements Closeable {
             }
         };
         return new OpenOutput(emitter, Optional.empty(), () -> {
-            for (DirectoryBuffer.Directory directory : buffer.directories()) {
+            for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
                 Part part = part(output, plan, directory.path() + "/");
                 directory.copyTo(part.writer, host::progress);
                 release(part.writer, part.file);

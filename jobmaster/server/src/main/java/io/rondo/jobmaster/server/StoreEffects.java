@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Carries out the jobmaster's effects on the store. Each can be repeated. Blocks. */
 final class StoreEffects {
@@ -99,23 +100,29 @@ final class StoreEffects {
     private List<List<SealedFile>> sealedFiles(StoreJob job) {
         List<List<SealedFile>> files = new ArrayList<>();
         job.submission().outputs().forEach(output -> files.add(new ArrayList<>()));
-        long bytes = 0;
+        AtomicLong bytes = new AtomicLong();
         for (ChunkRef ref : job.manifests()) {
-            for (TaskManifest.OutputFiles output :
-                    TaskManifest.read(ref, store::readChunk).outputs()) {
-                files.get(output.output()).addAll(output.sealed());
-                bytes +=
-                        output.sealed().stream().mapToLong(StoreEffects::memory).sum();
-            }
-            if (bytes > heapBytes / 2) {
-                throw new RondoException(
-                        ErrorKind.RESOURCE,
-                        "job-too-large",
-                        "The master has no memory for the list of the job's files. Write fewer files, or give the"
-                                + " masters more with RONDO_HEAP_MB.");
-            }
+            TaskManifest.checkLength(ref);
+            requireMemory(bytes.get() + ref.length());
+            TaskManifest.read(ref, store::readChunk, piece -> {
+                for (TaskManifest.OutputFiles output : piece.outputs()) {
+                    files.get(output.output()).addAll(output.sealed());
+                    bytes.addAndGet(output.sealed().stream().mapToLong(StoreEffects::memory).sum());
+                }
+                requireMemory(bytes.get());
+            });
         }
         return files;
+    }
+
+    private void requireMemory(long bytes) {
+        if (bytes > heapBytes / 2) {
+            throw new RondoException(
+                    ErrorKind.RESOURCE,
+                    "job-too-large",
+                    "The master has no memory for the list of the job's files. Write fewer files, or give the"
+                            + " masters more with RONDO_HEAP_MB.");
+        }
     }
 
     private static long memory(SealedFile file) {

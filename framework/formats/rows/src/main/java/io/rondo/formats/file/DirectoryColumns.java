@@ -1,5 +1,6 @@
 package io.rondo.formats.file;
 
+import io.rondo.plan.graph.ColumnDirectories;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -11,20 +12,19 @@ import java.util.regex.Pattern;
  * Finds the columns that Hive, Spark and DuckDB keep in names of directories, such as {@code year=2024}, and leave out
  * of the files.
  */
-final class DirectoryColumns {
-    private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
+public final class DirectoryColumns {
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
     private DirectoryColumns() {}
 
     /** The values by their columns, from the outermost directory on; a value may be null. */
-    static Map<String, String> of(String uri) {
+    public static Map<String, String> of(String uri) {
         String path = uri.startsWith("file:") ? unescaped(uri) : uri; // only these URIs escape their path
         Map<String, String> columns = new LinkedHashMap<>();
         for (String directory : path.substring(0, path.lastIndexOf('/') + 1).split("/", -1)) {
             String[] parts = directory.split("=", 2);
             if (parts.length == 2) {
-                columns.put(unescaped(parts[0]), parts[1].equals(NULL) ? null : unescaped(parts[1]));
+                columns.put(unescaped(parts[0]), parts[1].equals(ColumnDirectories.NULL) ? null : unescaped(parts[1]));
             }
         }
         return columns;

@@ -9,6 +9,7 @@ import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,6 +26,11 @@ public final class RowOutput implements OutputFormat<Object, Record> {
     private RowOutput(RowEncoding encoding, RowType<?> declared) {
         this.encoding = encoding;
         this.declared = declared;
+    }
+
+    @Override
+    public OutputFormat<Object, Record> withoutColumns(List<String> columns) {
+        return new RowOutput(new FewerColumns(encoding, columns), declared);
     }
 
     @Override

@@ -119,6 +119,11 @@ public final class RowType<R> implements ColumnType {
         return copy;
     }
 
+    /** Some of the fields, for a writer that is given their columns. It can neither make records nor take them apart. */
+    public RowType<R> only(int[] kept) {
+        return new RowType<>(javaClass, Arrays.stream(kept).mapToObj(fields::get).toList());
+    }
+
     /**
      * The value of a field whose column the input lacks: its default, or null. Throws {@link BadValue} if the default
      * does not fit.

@@ -4,8 +4,10 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.SealedFile;
+import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -22,18 +24,34 @@ public record TaskManifest(
 
     public static final Wire<TaskManifest> WIRE = Wire.of(TaskManifest.class);
 
-    /** Enough for some 100,000 chunks. */
-    private static final int MAX_BYTES = 4 << 20;
+    /** Enough for a file in each of the directories to which a task may write. */
+    private static final int MAX_BYTES = 64 << 20;
 
-    /** Reads a manifest that a job's process has named. Throws USER {@code manifest-too-large} without reading it. */
-    public static TaskManifest read(ChunkRef ref, Function<ChunkRef, byte[]> chunks) {
+    /** Enough for a file of some 100,000 chunks. */
+    private static final int MAX_ELEMENT_BYTES = 4 << 20;
+
+    private static final int PIECE_BYTES = 64 << 10;
+
+    /** Throws USER {@code manifest-too-large} unless a manifest that a job's process has named may be read. */
+    public static void checkLength(ChunkRef ref) {
         if (ref.length() < 0 || ref.length() > MAX_BYTES) {
             throw RondoException.user(
                     "manifest-too-large",
                     "The list of a task's files and chunks has " + ref.length() + " bytes, more than the limit of "
                             + MAX_BYTES + ". Use more tasks, or larger chunks.");
         }
-        return WIRE.decode(chunks.apply(ref));
+    }
+
+    /**
+     * Reads a manifest in pieces, each with some of its files, counters and receipts: decoded, it takes many times its
+     * bytes.
+     */
+    public static void read(ChunkRef ref, Function<ChunkRef, byte[]> chunks, Consumer<TaskManifest> pieces) {
+        checkLength(ref);
+        WIRE.decodeInPieces(new ByteArrayInputStream(chunks.apply(ref)), PIECE_BYTES, MAX_ELEMENT_BYTES, piece -> {
+            pieces.accept(piece);
+            return true;
+        });
     }
 
     /** The files in Rondo's store that belong to an output. */
