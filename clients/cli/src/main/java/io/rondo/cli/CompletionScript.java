@@ -53,6 +53,7 @@ final class CompletionScript {
         at(SUBMIT).offer(SubmitCommand.EXAMPLES, "one of the example programs");
         at(SUBMIT).files = true;
         at(SUBMIT + " *").files = true;
+        at(ROOT + " show").files = true;
         new ExamplePrograms()
                 .all()
                 .forEach(example -> at(SUBMIT + " " + SubmitCommand.EXAMPLES).offer(example.name(), example.purpose()));

@@ -274,8 +274,7 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      *
      * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
      */
-    Dataset<K, V> write(
-            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
+    Dataset<K, V> write(Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
 
     /**
      * Writes each record to a directory within the output, and leaves its columns as they are.

@@ -130,6 +130,7 @@ class EveryCommandTest {
         String form =
                 switch (step.command()) {
                     case "fs" -> document.path("entries").isEmpty() ? "" : " " + action;
+                    case "show" -> "";
                     case "submit" -> document.has("jobs") ? " of a workflow" : "";
                     default -> " " + action;
                 };

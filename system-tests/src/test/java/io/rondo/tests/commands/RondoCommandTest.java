@@ -76,6 +76,8 @@ class RondoCommandTest {
             rondo submit e                                  | examples edges.java
             rondo submit -D a=b examples tera               | teragen terasort teravalidate
             rondo submit A.java --qu                        | ''
+            rondo show e                                    | edges.java
+            rondo show --format p                           | parquet
             rondo fs -mk                                    | -mkdir
             """)
     void bashCompletes(String line, String expected) throws Exception {

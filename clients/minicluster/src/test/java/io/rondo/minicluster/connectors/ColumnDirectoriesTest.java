@@ -150,7 +150,9 @@ class ColumnDirectoriesTest {
     }
 
     private static Map<String, byte[]> run(Consumer<Dataset<Long, Sale>> write) throws Exception {
-        return LocalJobRunner.run((plan, args) -> write.accept(sales(plan, AREAS.size())), 1).files().get("main");
+        return LocalJobRunner.run((plan, args) -> write.accept(sales(plan, AREAS.size())), 1)
+                .files()
+                .get("main");
     }
 
     public static final class OneForEach implements Program {

@@ -167,7 +167,14 @@ public final class InputSplitter {
         for (long start = block.start(); start < end; start += Math.min(most, end - start)) {
             long length = Math.min(most, end - start);
             packer.add(
-                    new FileSlice(block.uri(), block.identity(), start, length, block.fileLength(), block.hosts(), compression),
+                    new FileSlice(
+                            block.uri(),
+                            block.identity(),
+                            start,
+                            length,
+                            block.fileLength(),
+                            block.hosts(),
+                            compression),
                     growth * length);
         }
     }

@@ -95,7 +95,8 @@ public final class JobPlanner {
         checkCompression(request.settings());
         JobPlan plan = define(request);
         List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable, listener);
-        List<InputSplit> splits = new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
+        List<InputSplit> splits =
+                new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
         OutputLocations.requireOtherThanInputs(
                 outputs.stream()
@@ -115,7 +116,8 @@ public final class JobPlanner {
     /** The stages that {@link #plan} would make. It does not look at the outputs. */
     public StageGraph stages(JobRequest request) {
         JobPlan plan = define(request);
-        List<InputSplit> splits = new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
+        List<InputSplit> splits =
+                new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
         return planned(plan, splits, List.of(), request).graph();
     }
 

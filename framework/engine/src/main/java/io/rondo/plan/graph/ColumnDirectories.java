@@ -84,8 +84,9 @@ public final class ColumnDirectories implements Function1<Object, String> {
                 || value instanceof ZoneId) {
             return value.toString();
         }
-        throw new IllegalArgumentException("the column " + column + " has a " + value.getClass().getTypeName()
-                + ", which cannot name a directory. Give text, a number, a boolean, an enum, a UUID or a time");
+        throw new IllegalArgumentException(
+                "the column " + column + " has a " + value.getClass().getTypeName()
+                        + ", which cannot name a directory. Give text, a number, a boolean, an enum, a UUID or a time");
     }
 
     /** @param first whether to escape the first character, which is of ASCII, in any case */

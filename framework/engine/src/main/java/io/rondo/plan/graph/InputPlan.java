@@ -24,7 +24,12 @@ public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped)
     /** Files as a job with these settings reads them. */
     public static <K, V> Input<K, V> configured(Input<K, V> input, Map<String, String> settings) {
         return input.format() instanceof Configurable<K, V> format
-                ? new Input<>(input.paths(), format.configured(settings), input.keyType(), input.valueType(), input.compression())
+                ? new Input<>(
+                        input.paths(),
+                        format.configured(settings),
+                        input.keyType(),
+                        input.valueType(),
+                        input.compression())
                 : input;
     }
 

@@ -109,7 +109,8 @@ class CompressedLinesTest {
     @Test
     void aNamedCompressionOverridesSuffixAndSignature() throws Exception {
         byte[] text = "BZh91AY&SY\nmore\n".getBytes(StandardCharsets.US_ASCII);
-        String refusal = assertThrows(CorruptFile.class, () -> readWhole("data", text)).getMessage();
+        String refusal =
+                assertThrows(CorruptFile.class, () -> readWhole("data", text)).getMessage();
         assertTrue(refusal.contains("rondo.input-compression=none"), refusal);
         for (String name : List.of("data", "data.xz", "data.lzo")) {
             assertEquals(lines(text), readWhole(name, text, Optional.of("none")));
@@ -188,7 +189,22 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "a", "PK", "BZh", "BZh91AY&S", "SEQ of events", "PAR1S", "Obj", "ORC army", "Rar!", "gz\n", "key 1AY&SY", "BZhs1AY&SY", "]\0\0 and so on"})
+            strings = {
+                "",
+                "a",
+                "PK",
+                "BZh",
+                "BZh91AY&S",
+                "SEQ of events",
+                "PAR1S",
+                "Obj",
+                "ORC army",
+                "Rar!",
+                "gz\n",
+                "key 1AY&SY",
+                "BZhs1AY&SY",
+                "]\0\0 and so on"
+            })
     void textThatAlmostBeginsLikeABinaryFileIsText(String text) throws Exception {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         assertEquals(lines(bytes), readWhole("data", bytes));

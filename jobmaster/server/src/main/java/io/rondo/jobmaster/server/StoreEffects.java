@@ -107,7 +107,9 @@ final class StoreEffects {
             TaskManifest.read(ref, store::readChunk, piece -> {
                 for (TaskManifest.OutputFiles output : piece.outputs()) {
                     files.get(output.output()).addAll(output.sealed());
-                    bytes.addAndGet(output.sealed().stream().mapToLong(StoreEffects::memory).sum());
+                    bytes.addAndGet(output.sealed().stream()
+                            .mapToLong(StoreEffects::memory)
+                            .sum());
                 }
                 requireMemory(bytes.get());
             });

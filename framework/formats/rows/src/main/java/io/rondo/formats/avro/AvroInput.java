@@ -10,6 +10,10 @@ import java.io.IOException;
 /** Reads Avro container files as records. */
 public final class AvroInput<R> extends RowInput<R> {
     public AvroInput(Class<R> rows) {
+        this(RowType.of(rows));
+    }
+
+    public AvroInput(RowType<R> rows) {
         super("Avro", rows);
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
  * @param rows each with a text or a null for each name
  * @param badRows how many rows among them were left out for their quotes or their number of fields
  * @param numbers what is known of the decimal mark without a look at the numbers
+ * @param complete whether the file has no further rows
  */
 public record CsvPreview(
         String dialect,
@@ -27,7 +28,8 @@ public record CsvPreview(
         List<String> names,
         List<List<String>> rows,
         int badRows,
-        NumberStyle numbers) {
+        NumberStyle numbers,
+        boolean complete) {
 
     /** Rows that begin after so many bytes are not read. */
     private static final int MAX_BYTES = 2 * CsvText.WINDOW;
@@ -76,7 +78,9 @@ public record CsvPreview(
                     table.header().names().subList(0, width),
                     rows,
                     bad,
-                    dialect.numbers());
+                    dialect.numbers(),
+                    found.size() < maxRows
+                            && (found.isEmpty() || found.get(found.size() - 1).next() - table.firstRow() < MAX_BYTES));
         }
     }
 

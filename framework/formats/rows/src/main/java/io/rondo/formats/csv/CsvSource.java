@@ -65,7 +65,8 @@ final class CsvSource implements Closeable {
     }
 
     private FileSlice firstByte() {
-        return new FileSlice(slice.uri(), slice.identity(), 0, 1, slice.fileLength(), slice.hosts(), slice.compression());
+        return new FileSlice(
+                slice.uri(), slice.identity(), 0, 1, slice.fileLength(), slice.hosts(), slice.compression());
     }
 
     private static byte[] peek(InputStream in) throws IOException {
@@ -77,7 +78,9 @@ final class CsvSource implements Closeable {
 
     /** What was compressed may be an archive, or a file that was compressed before. */
     private void requireText(byte[] first) throws IOException {
-        Optional<Decompression> inner = slice.compression().isPresent() ? Optional.empty() : Compressions.ofHead(slice.uri(), first, first.length);
+        Optional<Decompression> inner = slice.compression().isPresent()
+                ? Optional.empty()
+                : Compressions.ofHead(slice.uri(), first, first.length);
         if (inner.isPresent()) {
             throw new UnreadableInput("The file " + slice.uri() + " is compressed twice: it holds "
                     + inner.get().name() + " data. Decompress it once first.");

@@ -48,8 +48,14 @@ record BadRowReport(WatchedFile file, FileSlice slice, Function<FileSlice, Batch
             return OptionalLong.of(0);
         }
         long start = System.nanoTime();
-        try (BatchedRows<?> earlier = readers.apply(
-                new FileSlice(slice.uri(), slice.identity(), 0, slice.start(), slice.fileLength(), slice.hosts(), slice.compression()))) {
+        try (BatchedRows<?> earlier = readers.apply(new FileSlice(
+                slice.uri(),
+                slice.identity(),
+                0,
+                slice.start(),
+                slice.fileLength(),
+                slice.hosts(),
+                slice.compression()))) {
             earlier.select(new BitSet());
             for (int[] rows = new int[Column.BATCH_ROWS]; earlier.nextBatch(rows) >= 0; ) {
                 if (System.nanoTime() - start > MAX_COUNTING.toNanos()) {

@@ -19,8 +19,12 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
 
     /** @param format the format's name in messages */
     protected RowInput(String format, Class<R> type) {
+        this(format, RowType.of(type));
+    }
+
+    protected RowInput(String format, RowType<R> type) {
         this.format = format;
-        this.type = RowType.of(type);
+        this.type = type;
     }
 
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */

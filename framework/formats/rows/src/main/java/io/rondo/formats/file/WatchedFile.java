@@ -10,14 +10,14 @@ import java.io.IOException;
  * Tells bad data, which is the user's error, from a failure of the storage, which another attempt may not meet.
  * Libraries throw the same exceptions for both, so this class watches the reads. Closing it does nothing.
  */
-final class WatchedFile implements InputFile {
+public final class WatchedFile implements InputFile {
     private final String format;
     private final InputFile file;
     private final FileSlice slice;
     private Exception storageFailure;
 
     /** @param format the format's name in messages */
-    WatchedFile(String format, InputFile file, FileSlice slice) {
+    public WatchedFile(String format, InputFile file, FileSlice slice) {
         this.format = format;
         this.file = file;
         this.slice = slice;
@@ -42,7 +42,7 @@ final class WatchedFile implements InputFile {
     }
 
     /** Throws what a read has thrown, if one has. A library may have taken it for the end of the file. */
-    void throwStorageFailure() throws IOException {
+    public void throwStorageFailure() throws IOException {
         if (storageFailure instanceof IOException checked) {
             throw checked;
         } else if (storageFailure instanceof RuntimeException unchecked) {
@@ -55,7 +55,7 @@ final class WatchedFile implements InputFile {
      *
      * @param place such as "row 7"; null if the file could not be opened
      */
-    UnreadableInput unreadable(Throwable failure, String place) {
+    public UnreadableInput unreadable(Throwable failure, String place) {
         String problem = "it is damaged or in another format ("
                 + failure.toString().lines().findFirst().orElse("") + ")";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

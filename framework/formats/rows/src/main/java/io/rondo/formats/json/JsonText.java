@@ -61,7 +61,14 @@ final class JsonText implements Closeable {
     }
 
     static FileSlice whole(FileSlice slice) {
-        return new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts(), slice.compression());
+        return new FileSlice(
+                slice.uri(),
+                slice.identity(),
+                0,
+                slice.fileLength(),
+                slice.fileLength(),
+                slice.hosts(),
+                slice.compression());
     }
 
     /** Python writes NaN without quotes, and people a last comma. The parser holds a string as two bytes a character. */

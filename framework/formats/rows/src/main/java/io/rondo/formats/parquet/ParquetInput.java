@@ -13,6 +13,10 @@ public final class ParquetInput<R> extends RowInput<R> {
     private final RowFilter filter;
 
     public ParquetInput(Class<R> rows, Where condition) {
+        this(RowType.of(rows), condition);
+    }
+
+    public ParquetInput(RowType<R> rows, Where condition) {
         super("Parquet", rows);
         this.condition = condition;
         this.filter = condition.on(type);

@@ -160,7 +160,7 @@ record Projection(Type schema, Converter converter) {
     }
 
     /** Older lists have two levels, not three. These are the rules of the format's LogicalTypes.md. */
-    private static boolean isElement(SchemaNode repeated, String list) {
+    static boolean isElement(SchemaNode repeated, String list) {
         return repeated.isColumn()
                 || repeated.children.size() > 1
                 || repeated.children.get(0).isRepeated()

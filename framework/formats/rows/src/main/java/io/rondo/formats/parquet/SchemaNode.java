@@ -41,6 +41,12 @@ final class SchemaNode {
     /** The digits of a decimal after its point. */
     int scale;
 
+    /** All digits of a decimal. */
+    int precision;
+
+    /** Whether its bytes are declared to be text. */
+    boolean text;
+
     /** The ticks of a time or timestamp in a second. */
     long perSecond;
 
@@ -93,6 +99,7 @@ final class SchemaNode {
                 case 5 -> count = in.integer();
                 case 6 -> setConvertedType(ConvertedType.findByValue(in.integer()));
                 case 7 -> scale = in.integer();
+                case 8 -> precision = in.integer();
                 case 10 -> readLogicalType(in); // it comes later, and so has the last word
                 default -> in.skip();
             }
@@ -115,6 +122,7 @@ final class SchemaNode {
             case UINT_8, UINT_16, UINT_32, UINT_64 -> Meaning.UNSIGNED;
             default -> Meaning.AS_STORED;
         };
+        text = converted == ConvertedType.UTF8 || converted == ConvertedType.ENUM || converted == ConvertedType.JSON;
         perSecond = converted == ConvertedType.TIME_MILLIS || converted == ConvertedType.TIMESTAMP_MILLIS
                 ? StoredValues.MILLIS_PER_SECOND
                 : StoredValues.MICROS_PER_SECOND;
@@ -136,6 +144,7 @@ final class SchemaNode {
                         default -> null;
                     };
             if (logical == null) {
+                text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
                 in.skip();
             } else {
                 meaning = logical;

@@ -48,7 +48,9 @@ public final class RowType<R> implements ColumnType {
     private final List<Field> fields;
     private final Map<String, Integer> byName = new HashMap<>();
     private final Map<String, Integer> byLooseName = new HashMap<>();
+    /** Null if the type is {@link #untyped}. */
     private final Constructor<R> canonical;
+
     private final Method[] accessorMethods;
 
     /** The fields whose component is an Optional of their type. */
@@ -72,6 +74,11 @@ public final class RowType<R> implements ColumnType {
         return (RowType<R>) KNOWN.get(type);
     }
 
+    /** A type for reading without a record class: a row is the array of its values. */
+    public static RowType<Object[]> untyped(List<Field> fields) {
+        return new RowType<>(Object[].class, List.copyOf(fields));
+    }
+
     RowType(Class<R> javaClass, List<Field> fields) {
         this.javaClass = javaClass;
         this.fields = fields;
@@ -82,7 +89,7 @@ public final class RowType<R> implements ColumnType {
             }
             byLooseName.merge(loose(name), i, (one, other) -> -1);
         }
-        RecordComponent[] components = javaClass.getRecordComponents();
+        RecordComponent[] components = javaClass.isRecord() ? javaClass.getRecordComponents() : new RecordComponent[0];
         accessors = new MethodHandle[components.length];
         accessorMethods = new Method[components.length];
         Class<?>[] parameters = new Class<?>[components.length];
@@ -92,9 +99,14 @@ public final class RowType<R> implements ColumnType {
             accessorMethods[i] = components[i].getAccessor();
             accessorMethods[i].setAccessible(true);
         }
+        canonical = javaClass.isRecord() ? canonical(javaClass, parameters) : null;
+    }
+
+    private static <R> Constructor<R> canonical(Class<R> javaClass, Class<?>[] parameters) {
         try {
-            canonical = javaClass.getDeclaredConstructor(parameters);
+            Constructor<R> canonical = javaClass.getDeclaredConstructor(parameters);
             canonical.setAccessible(true);
+            return canonical;
         } catch (ReflectiveOperationException e) {
             throw new IllegalPlan("The record " + javaClass.getName() + " is not accessible.", e);
         }
@@ -121,7 +133,8 @@ public final class RowType<R> implements ColumnType {
 
     /** Some of the fields, for a writer that is given their columns. It can neither make records nor take them apart. */
     public RowType<R> only(int[] kept) {
-        return new RowType<>(javaClass, Arrays.stream(kept).mapToObj(fields::get).toList());
+        return new RowType<>(
+                javaClass, Arrays.stream(kept).mapToObj(fields::get).toList());
     }
 
     /**
@@ -241,6 +254,9 @@ public final class RowType<R> implements ColumnType {
      * @throws BadValue if a primitive's value is null, or if the constructor refuses the values
      */
     public R create(Object[] values) {
+        if (canonical == null) {
+            return javaClass.cast(values.clone());
+        }
         try {
             Object[] arguments = wrapped.isEmpty() ? values : wrap(values);
             return javaClass.cast((Object) constructor().invokeExact(arguments));

@@ -1,0 +1,128 @@
+package io.rondo.cli;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Text;
+import io.rondo.api.io.FileSlice;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.Address;
+import io.rondo.command.Command;
+import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
+import io.rondo.command.SettingOptions;
+import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planner.WholeFiles;
+import io.rondo.formats.preview.FileFormat;
+import io.rondo.formats.preview.Preview;
+import io.rondo.plan.compress.UnreadableInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code bin/show}: prints what files hold, and a record that reads them. */
+final class ShowCommand extends Command {
+    private static final int USUAL_ROWS = 10;
+    private static final int MAX_ROWS = 1_000_000;
+    private static final int MAX_SAMPLE = 100_000_000;
+
+    private static final String FORMATS =
+            Stream.of(FileFormat.values()).map(FileFormat::word).collect(Collectors.joining("|"));
+
+    ShowCommand() {
+        super("show", "PATH", """
+                Prints the format, the columns and the first rows of a file, a directory or a pattern, and a Java
+                record that reads them. PATH is written as for a job; only rondo:/… needs a cluster.
+                -D rondo.csv=… and -D rondo.input-compression=… settle what is not found by itself.""");
+    }
+
+    public static void main(String[] args) {
+        new ShowCommand().start(args);
+    }
+
+    @Override
+    protected Options options() {
+        return new Options()
+                .addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"))
+                .addOption(SettingOptions.option())
+                .addOption(option("format", FORMATS, "the format, in place of the one that is found"))
+                .addOption(option("rows", "N", "how many rows to print; " + USUAL_ROWS + " by default"))
+                .addOption(option(
+                        "sample",
+                        "N",
+                        "from how many rows of CSV or JSON the types are guessed; by default up to "
+                                + Preview.USUAL_ROWS_TO_GUESS));
+    }
+
+    @Override
+    protected ExitCode run(CommandLine line) {
+        Settings settings = SettingOptions.with(SettingOptions.given(line));
+        if (line.getArgList().size() != 1) {
+            throw new UsageException("Name one file, directory or pattern. Put a pattern in quotes.", null);
+        }
+        Preview.Request request = new Preview.Request(
+                line.getArgList().get(0),
+                Optional.ofNullable(line.getOptionValue("format")).map(ShowCommand::format),
+                settings.text(SettingKey.CSV),
+                number(line, "rows", USUAL_ROWS, 0, MAX_ROWS),
+                line.hasOption("sample")
+                        ? OptionalInt.of(number(line, "sample", 0, 1, MAX_SAMPLE))
+                        : OptionalInt.empty());
+        if (!request.path().matches("(?is)(.*,)?rondo:.*")) {
+            return print(show(request, settings, Storages.withoutStore(), List.of()));
+        }
+        try (RemoteStore remote = ClusterCommand.openStore(line)) {
+            return print(show(request, settings, new Storages(remote.store()), remote.addresses()));
+        }
+    }
+
+    private static FileFormat format(String word) {
+        return Stream.of(FileFormat.values())
+                .filter(format -> format.word().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("--format takes " + FORMATS + ", not " + word + ".", null));
+    }
+
+    private static Printout show(Preview.Request request, Settings settings, Storages storages, List<Address> masters) {
+        try {
+            List<FileSlice> files = WholeFiles.of(
+                    Text.lines(request.path()),
+                    settings.jobSettings(),
+                    storages::of,
+                    new PathResolution(true, masters)::uri);
+            List<FileSlice> filled = new ArrayList<>(files);
+            filled.removeIf(file -> file.fileLength() == 0);
+            PreviewReport report = new PreviewReport(request.path(), files);
+            if (filled.isEmpty()) {
+                for (FileSlice file : files) { // a pipe has no length either, and is refused here
+                    var storage = storages.of(file.uri());
+                    storage.blocks(storage.stat(file.uri()).orElseThrow());
+                }
+                return report.ofNothing();
+            }
+            return report.of(
+                    Preview.of(filled, slice -> storages.of(slice.uri()).open(slice), request));
+        } catch (IllegalPlan e) {
+            throw new UsageException(e.getMessage(), e);
+        } catch (IOException e) {
+            String message = e instanceof UnreadableInput
+                    ? e.getMessage()
+                    : "The input " + request.path() + " cannot be read: " + e;
+            throw new RondoException(ErrorKind.USER, "input-unreadable", message, e);
+        } catch (OutOfMemoryError e) {
+            throw new UsageException(
+                    "The rows do not fit into memory. Ask for fewer with --sample and --rows, or give Java more, as with"
+                            + " RONDO_JAVA_OPTS=-Xmx4g.",
+                    null);
+        }
+    }
+}

@@ -1,0 +1,278 @@
+package io.rondo.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Output;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.command.ExitCode;
+import io.rondo.formats.Avro;
+import io.rondo.formats.Json;
+import io.rondo.formats.Parquet;
+import io.rondo.formats.row.Decimal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/show}. */
+class ShowCommandTest {
+    @TempDir
+    Path directory;
+
+    record Address(String city, List<Integer> floors) {}
+
+    record Sale(
+            long id,
+            String area,
+            @Decimal(precision = 9, scale = 2) BigDecimal amount,
+            Instant time,
+            Address address,
+            Map<String, Double> shares) {
+        static Sale of(long id) {
+            return new Sale(
+                    id,
+                    id == 0 ? "N/A" : "007",
+                    new BigDecimal("12.50"),
+                    Instant.EPOCH,
+                    new Address("Köln", List.of(1, 2)),
+                    Map.of("a", 0.5));
+        }
+    }
+
+    private String show(ExitCode exit, Object... words) {
+        PrintStream before = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertEquals(
+                    exit,
+                    new ShowCommand()
+                            .execute(Stream.of(words).map(Object::toString).toArray(String[]::new)));
+        } finally {
+            System.setOut(before);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private void assertShows(Path path, String... parts) {
+        String text =
+                show(ExitCode.SUCCEEDED, path).replaceAll("\\( *\\n +", "(").replaceAll(",\\n +", ", ");
+        for (String part : parts) {
+            assertTrue(text.contains(part), part + " is not in:\n" + text);
+        }
+    }
+
+    private Path file(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        try (OutputStream plain = Files.newOutputStream(file);
+                OutputStream out = name.contains("packed") ? new GZIPOutputStream(plain) : plain) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
+    }
+
+    private Path written(String name, Program program) throws Exception {
+        Path out = directory.resolve(name);
+        for (var part : LocalJobRunner.run(program, 1, out.toString())
+                .files()
+                .get("main")
+                .entrySet()) {
+            Files.createDirectories(out.resolve(part.getKey()).getParent());
+            Files.write(out.resolve(part.getKey()), part.getValue());
+        }
+        return out;
+    }
+
+    private Path sales(String name, Function<String, Output<Object, Record>> format) throws Exception {
+        return written(
+                name,
+                (plan, args) -> plan.read(Range.of(2, 1))
+                        .map((id, none, out) -> out.emit(id, Sale.of(id)), Long.class, Sale.class)
+                        .write(format.apply(args.get(0)), "area", Sale::area));
+    }
+
+    @Test
+    void aSpreadsheetIsShownWithItsTypes() throws Exception {
+        assertShows(
+                file(
+                        "packed",
+                        "Order ID;day;amount;zip;paid\n1;05.03.2024;12,50;01067;yes\n2;06.03.2024;NA;50667;no\n"),
+                "CSV, gzip",
+                """
+                Order ID  day         amount  zip     paid
+                    long  LocalDate   Double  String  boolean
+                --------  ----------  ------  ------  -------
+                       1  05.03.2024   12,50  01067   yes
+                """,
+                "record Row(long orderId, LocalDate day, Double amount, String zip, boolean paid) {}");
+    }
+
+    @Test
+    void whatHasTwoMeaningsStaysText() throws Exception {
+        assertShows(
+                file("a.csv", "due;sent;count\n03/04/2024;03/04/2024;12.000\n04/04/2024;25/04/2024;7\n"),
+                "record Row(String due, @Column(pattern = \"d/M/yyyy\") LocalDate sent, String count) {}",
+                "the day or the month may come first",
+                "12.000 may have a fraction or grouped digits");
+    }
+
+    @Test
+    void typesFromSomeOfTheRowsAllowNull() throws Exception {
+        Path file = file("a.csv", "id,name\n" + "1,a\n".repeat(50) + "2.5,b\n");
+        assertShows(file, "double id");
+        String text = show(ExitCode.SUCCEEDED, "--sample", 30, file);
+        assertTrue(text.contains("Long id") && text.contains("guessed from the first 30 rows"), text);
+    }
+
+    @Test
+    void outputsAreShownWithTheColumnsOfTheirDirectories() throws Exception {
+        for (Path out : List.of(sales("parquet", Parquet::rows), sales("avro", Avro::rows))) {
+            assertShows(
+                    out,
+                    "2 files",
+                    "From the names of directories: area",
+                    "{\"city\":\"Köln\",\"floors\":[1,2]}",
+                    "N/A",
+                    "record Row(long id, @Decimal(precision = 9, scale = 2) BigDecimal amount, Instant time,"
+                            + " AddressRow address, Map<String, Double> shares, String area) {}",
+                    "record AddressRow(String city, List<Integer> floors) {}");
+        }
+    }
+
+    @Test
+    void textStaysTextOnATerminalAndInJson() throws Exception {
+        Path log = file("log", "[12:00] started\n\033[2Jcleared\n");
+        assertShows(log, "text, ", "\\u001b[2Jcleared");
+        assertFalse(show(ExitCode.SUCCEEDED, log).contains("\033"));
+        String json = show(ExitCode.SUCCEEDED, "--json", file("a.json", "[{\"a\": NaN, \"b\": [true]}]"));
+        assertTrue(json.contains("\"rows\":[[\"NaN\",[true]]]"), json);
+    }
+
+    @Test
+    void whatCannotBeShownIsRefused() throws Exception {
+        assertShows(file("empty.csv", ""), "is empty");
+        assertTrue(show(ExitCode.BAD_USE, "--json", file("a.parquet", "id\n")).contains("cannot be read as Parquet"));
+        assertTrue(
+                show(ExitCode.BAD_USE, "--json", directory.resolve("missing")).contains("input-missing"));
+        show(ExitCode.BAD_USE, "--format", "orc", directory);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theRecordCompilesAndReadsTheFileWhateverItsColumnsAreCalled() throws Exception {
+        List<String> names = List.of(
+                "class",
+                "toString",
+                "1st",
+                "a b",
+                "a_b",
+                "A-B",
+                "ab2",
+                "_",
+                "_id",
+                "id",
+                "%",
+                "größe",
+                "名前",
+                "İ",
+                "x\"y",
+                "back\\u000a",
+                "*/",
+                "line\nbreak",
+                "\u202e",
+                "😀",
+                "List",
+                "Row",
+                "x".repeat(300),
+                "");
+        String cells = "1,".repeat(names.size() - 1) + "1\n";
+        String object = names.stream()
+                .map(name -> io.rondo.base.text.Json.quote(name) + ": {\"list\": [{\"string\": 1}], \"any\": [1, {}]}")
+                .collect(Collectors.joining(", ", "{", "}"));
+        String wide = IntStream.range(0, 300).mapToObj(i -> "c" + i).collect(Collectors.joining(","));
+        file("older/a.csv", "id,name\n1,a\n");
+        file("older/b.csv", "id,name,extra\n2,b,3\n");
+        List<Path> paths = List.of(
+                file(
+                        "na\"mes.csv",
+                        names.stream()
+                                        .map(name -> '"' + name.replace("\"", "\"\"") + '"')
+                                        .collect(Collectors.joining(",", "", "\n"))
+                                + cells.repeat(2)),
+                file("names.json", object + "\n" + object),
+                file("packed-envelope", "{\"count\": 2, \"results\": [{\"a\": 1}, {\"b\": \"2024-03-05\"}]}"),
+                file("wide.csv", wide + "\n" + ("1,".repeat(299) + "1\n").repeat(2)),
+                file("twice.csv", "a,b,a\n1,2,3\n4,5,6\n"),
+                file("titles.tsv", "Sales\n\nid\tamount\n1\t2.5\n2\t3\n"),
+                file("headless.csv", "1,2.5,a\n2,3.5,b\n"),
+                file("notes", "one line\nand, another\n"),
+                directory.resolve("older"),
+                sales("parquet", Parquet::rows),
+                sales("avro", Avro::rows),
+                sales("json", path -> Json.rows(path).compressed("bzip2")),
+                written(
+                        "table",
+                        (plan, args) -> plan.read(Range.of(2, 1))
+                                .map((id, none, out) -> out.emit("\"word" + id, id), String.class, Long.class)
+                                .write(Text.table(args.get(0)))));
+
+        Path classes = directory.resolve("classes");
+        List<String> javac = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
+        javac.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        for (int i = 0; i < paths.size(); i++) {
+            javac.add(file("source" + i + "/Read.java", program(i, show(ExitCode.SUCCEEDED, paths.get(i))))
+                    .toString());
+        }
+        assertEquals(
+                0,
+                ToolProvider.findFirst("javac")
+                        .orElseThrow()
+                        .run(System.out, System.err, javac.toArray(String[]::new)));
+        try (var loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            for (int i = 0; i < paths.size(); i++) {
+                Program read = (Program)
+                        loader.loadClass("p" + i + ".Read").getConstructor().newInstance();
+                assertEquals(
+                        "2\n",
+                        LocalJobRunner.run(read, 1).text("main"),
+                        paths.get(i).toString());
+            }
+        }
+    }
+
+    /** A program that counts the rows, with the source that was printed. */
+    private static String program(int number, String printed) {
+        int read = printed.indexOf("\n// plan.read");
+        return "package p" + number + ";\nimport io.rondo.api.*;"
+                + printed.substring(printed.indexOf("\nimport "), read)
+                + "public class Read implements Program { public void define(Plan plan, Args args) {"
+                + printed.substring(read + "\n//".length(), printed.indexOf('\n', read + 1))
+                + ".aggregate(Aggregates.count()).write(Text.values(\"out\")); } }";
+    }
+}

@@ -1,0 +1,111 @@
+package io.rondo.formats.preview;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.csv.CsvPreview;
+import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.json.JsonSample;
+import io.rondo.formats.row.BadValue;
+import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.compress.DecompressedSlice;
+import io.rondo.plan.compress.Decompression;
+import io.rondo.plan.compress.UnreadableInput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The formats that can be told apart by a file's first bytes, its suffix, or its first rows. */
+public enum FileFormat {
+    CSV("CSV"),
+    JSON("JSON"),
+    AVRO("Avro"),
+    PARQUET("Parquet"),
+    TEXT("text");
+
+    /** The dialect of {@code Text.table}, as the setting {@code rondo.csv} says it. */
+    static final String TEXT_TABLE = "delimiter=tab header=false quote=none";
+
+    private static final int HEAD_BYTES = 256;
+    private static final int TRIED_ROWS = 100;
+
+    /** A text is taken for CSV only if it has so many good rows for each bad one. */
+    private static final int GOOD_PER_BAD = 10;
+
+    private final String title;
+
+    FileFormat(String title) {
+        this.title = title;
+    }
+
+    /** The name for people. */
+    public String title() {
+        return title;
+    }
+
+    /** The name in options and in JSON. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** @param csvOptions the value of the setting {@code rondo.csv} */
+    static FileFormat of(InputFile file, FileSlice slice, String csvOptions) throws Exception {
+        String magic = new String(FileStreams.bytes(file, 0, 5), StandardCharsets.ISO_8859_1);
+        String name = name(slice).toLowerCase(Locale.ROOT);
+        if (magic.startsWith("Obj\1") || name.endsWith(".avro")) {
+            return AVRO;
+        } else if (magic.equals("PAR1\25") || name.endsWith(".parquet")) {
+            return PARQUET;
+        } else if (name.matches(".*\\.(json|jsonl|ndjson|geojson)(\\.\\w+)?")) {
+            return JSON;
+        } else if (name.matches(".*\\.(csv|tsv|psv)(\\.\\w+)?") || !csvOptions.isEmpty()) {
+            return CSV;
+        } else if (isJson(file, slice)) {
+            return JSON;
+        } else if (isTextOutput(slice)) {
+            return hasEvenTabs(LineColumn.firstLines(file, slice, TRIED_ROWS)) ? CSV : TEXT;
+        }
+        return isCsv(file, slice) ? CSV : TEXT;
+    }
+
+    private static String name(FileSlice slice) {
+        return slice.uri().substring(slice.uri().lastIndexOf('/') + 1);
+    }
+
+    /** Whether the name is one that Rondo and Hadoop give to text, which has no header and no quotes. */
+    static boolean isTextOutput(FileSlice slice) {
+        return name(slice).matches("part-([mr]-)?\\d+(\\.(gz|bz2|zst|deflate|lz4|snappy))?");
+    }
+
+    private static boolean hasEvenTabs(List<String> lines) {
+        List<Long> tabs = lines.stream()
+                .map(line -> line.chars().filter(c -> c == '\t').count())
+                .distinct()
+                .toList();
+        return tabs.size() == 1 && tabs.get(0) > 0;
+    }
+
+    private static boolean isJson(InputFile file, FileSlice slice) throws IOException {
+        Optional<Decompression> compression = Compressions.of(file, slice);
+        String head;
+        try (InputFile text = compression.isEmpty() ? file : new DecompressedSlice(compression.get(), file, slice)) {
+            head = new String(FileStreams.bytes(text, 0, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        }
+        try { // white space, the bytes of a byte order mark and the zeros of UTF-16 may come first
+            return head.matches("(?s)[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]*+[{\\[].*")
+                    && !JsonSample.of(file, slice, 1).rows().isEmpty();
+        } catch (UnreadableInput | BadValue notJson) {
+            return false;
+        }
+    }
+
+    private static boolean isCsv(InputFile file, FileSlice slice) throws IOException {
+        try {
+            CsvPreview sample = CsvPreview.of(file, slice, "", TRIED_ROWS);
+            return sample.names().size() > 1 && sample.rows().size() > GOOD_PER_BAD * sample.badRows();
+        } catch (UnreadableInput | BadValue notCsv) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.rondo.formats.preview;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.formats.Json;
+import io.rondo.formats.json.JsonSample;
+import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.shape.Shape;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The columns of JSON files. */
+final class JsonColumns extends GuessedSample<Map<String, Object>> {
+    /** An object with more names than these is taken for a map. */
+    private static final int MAX_MEMBERS = 100;
+
+    /** A String reads any value as its JSON text. */
+    private static final Shape.Scalar ANY = new Shape.Scalar(String.class);
+
+    private final Place rows = new Place();
+    private JsonSample first;
+
+    JsonColumns(Preview.Request request) {
+        super(request);
+    }
+
+    @Override
+    List<Map<String, Object>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
+        JsonSample sample = JsonSample.of(file, slice, maxRows);
+        first = first == null ? sample : first;
+        return sample.rows();
+    }
+
+    @Override
+    void take(List<Map<String, Object>> found) {
+        for (Map<String, Object> row : found) {
+            rows.add(row);
+            if (showsMore()) {
+                shown.add(new LinkedHashMap<>(row));
+            }
+        }
+    }
+
+    @Override
+    Shape.Struct guess(boolean allRows, Consumer<String> notes) {
+        return rows.struct("", allRows, notes);
+    }
+
+    @Override
+    String dialect() {
+        return first.shape();
+    }
+
+    @Override
+    String input(String path) {
+        return first.members().stream()
+                .map(member -> ", " + RecordSource.literal(member))
+                .collect(Collectors.joining("", "Json.rows(" + path + ", Row.class", ")"));
+    }
+
+    @Override
+    List<Class<?>> imports() {
+        return List.of(Json.class);
+    }
+
+    /** The values at one place of all rows, such as those of a member, or all elements of its arrays. */
+    private static final class Place {
+        private final TypeGuess scalar = new TypeGuess();
+        private final Map<String, Place> members = new LinkedHashMap<>();
+        private Place elements;
+        private long objects;
+        private long arrays;
+        private long scalars;
+
+        void add(Object value) {
+            if (value instanceof Map<?, ?> object) {
+                objects++;
+                object.forEach((name, member) -> members.computeIfAbsent((String) name, unknown -> new Place())
+                        .add(member));
+            } else if (value instanceof List<?> array) {
+                arrays++;
+                elements = elements == null ? new Place() : elements;
+                array.forEach(elements::add);
+            } else if (value instanceof String text) {
+                scalars++;
+                scalar.addQuoted(text);
+            } else if (value != null) {
+                scalars++;
+                scalar.add(value.toString(), NumberStyle.POINT);
+            }
+        }
+
+        private Shape shape(String path, boolean allRows, long places, Consumer<String> notes) {
+            if (objects + arrays == 0) {
+                return scalar.result(allRows && scalars == places, doubtsAbout(path, notes));
+            } else if (objects + scalars == 0) {
+                return new Shape.ListOf(elements.shape(path, allRows, -1, notes));
+            } else if (arrays + scalars > 0) {
+                return ANY;
+            }
+            return members.isEmpty() || members.size() > MAX_MEMBERS
+                    ? new Shape.MapOf(ANY, ANY)
+                    : struct(path + ".", allRows, notes);
+        }
+
+        Shape.Struct struct(String prefix, boolean allRows, Consumer<String> notes) {
+            List<Shape.Member> found = new ArrayList<>();
+            members.forEach((name, place) ->
+                    found.add(new Shape.Member(name, place.shape(prefix + name, allRows, objects, notes))));
+            return new Shape.Struct(found);
+        }
+    }
+}

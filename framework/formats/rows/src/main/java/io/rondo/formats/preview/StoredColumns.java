@@ -1,0 +1,146 @@
+package io.rondo.formats.preview;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.RecordReader;
+import io.rondo.formats.Avro;
+import io.rondo.formats.Parquet;
+import io.rondo.formats.avro.AvroInput;
+import io.rondo.formats.avro.AvroShape;
+import io.rondo.formats.parquet.ParquetInput;
+import io.rondo.formats.parquet.ParquetShape;
+import io.rondo.formats.parquet.Where;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Shape;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The columns of Avro or Parquet files. Their rows come from the readers that jobs use, as the types that are proposed. */
+final class StoredColumns extends Sample {
+    /** Each type that a schema can lead to. */
+    private record Scalars(
+            Boolean flag,
+            Integer small,
+            Long whole,
+            Float single,
+            Double real,
+            BigInteger large,
+            BigDecimal exact,
+            String text,
+            byte[] bytes,
+            UUID uuid,
+            LocalDate date,
+            LocalTime time,
+            LocalDateTime timestamp,
+            Instant instant,
+            Duration duration) {}
+
+    private static final Map<Class<?>, ScalarType> SCALARS = RowType.of(Scalars.class).scalars("a schema").stream()
+            .collect(Collectors.toMap(ScalarType::javaClass, type -> type));
+
+    private final boolean parquet;
+    private Shape.Struct columns;
+
+    StoredColumns(FileFormat format, int rowsToShow) {
+        super(rowsToShow);
+        this.parquet = format == FileFormat.PARQUET;
+    }
+
+    @Override
+    void add(InputFile file, FileSlice slice) throws Exception {
+        Shape.Struct own = parquet ? ParquetShape.of(file) : AvroShape.of(file, slice);
+        columns = columns == null ? own : (Shape.Struct) Shape.merge(columns, own);
+        Shape.Struct readable = ReadableColumns.of(own, note -> {});
+        if (!showsMore() || readable.members().isEmpty()) {
+            return;
+        }
+        RowType<Object[]> type = rowType(readable);
+        InputFormat<Long, Object[]> format = parquet ? new ParquetInput<>(type, Where.ALL) : new AvroInput<>(type);
+        try (RecordReader<Long, Object[]> reader = format.open(file, slice)) {
+            while (showsMore() && reader.next()) {
+                shown.add(byName(readable, reader.value()));
+            }
+        }
+    }
+
+    private static RowType<Object[]> rowType(Shape.Struct struct) {
+        return RowType.untyped(struct.members().stream()
+                .map(member -> new RowType.Field(member.name(), member.name(), type(member.shape()), member.optional()))
+                .toList());
+    }
+
+    private static ColumnType type(Shape shape) {
+        if (shape instanceof Shape.Scalar scalar) {
+            return SCALARS.get(scalar.nullable().type());
+        } else if (shape instanceof Shape.ListOf list) {
+            return new ListType(List.class, type(list.element()));
+        } else if (shape instanceof Shape.MapOf map) {
+            return new MapType((ScalarType) type(map.key()), type(map.value()));
+        }
+        return rowType((Shape.Struct) shape);
+    }
+
+    private static Map<String, Object> byName(Shape.Struct struct, Object[] values) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            Shape.Member member = struct.members().get(i);
+            row.put(member.name(), named(member.shape(), values[i]));
+        }
+        return row;
+    }
+
+    /** The value with a map in place of each array that stands for a record. */
+    private static Object named(Shape shape, Object value) {
+        if (value instanceof Object[] values) {
+            return byName((Shape.Struct) shape, values);
+        } else if (value instanceof List<?> list) {
+            return list.stream()
+                    .map(element -> named(((Shape.ListOf) shape).element(), element))
+                    .toList();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            map.forEach((key, entry) -> entries.put(key, named(((Shape.MapOf) shape).value(), entry)));
+            return entries;
+        }
+        return value;
+    }
+
+    @Override
+    boolean wantsMore() {
+        return true;
+    }
+
+    @Override
+    Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
+        if (!allFiles) {
+            notes.accept("The columns are those of the first " + Preview.MAX_FILES + " files.");
+        }
+        return columns;
+    }
+
+    @Override
+    String input(String path) {
+        return imports().get(0).getSimpleName() + ".rows(" + path + ", Row.class)";
+    }
+
+    @Override
+    List<Class<?>> imports() {
+        return List.of(parquet ? Parquet.class : Avro.class);
+    }
+}

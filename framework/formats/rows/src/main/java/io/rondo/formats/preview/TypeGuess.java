@@ -1,0 +1,161 @@
+package io.rondo.formats.preview;
+
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.Column;
+import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Shape;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Guesses the type of a column of texts. All types begin as candidates, and one drops out at the first text that the
+ * readers' own parser refuses, or that people do not write for that type. The first that is left wins; else it is String.
+ */
+final class TypeGuess {
+    /** The candidates, in order. */
+    private record Candidates(
+            Long whole,
+            Double real,
+            Long grouped,
+            BigDecimal exact,
+            Boolean flag,
+            LocalDate date,
+            Instant instant,
+            LocalDateTime timestamp,
+            LocalTime time,
+            @Column(pattern = "d/M/yyyy") LocalDate dayFirst,
+            @Column(pattern = "M/d/yyyy") LocalDate monthFirst,
+            @Column(pattern = "d-M-yyyy") LocalDate dayFirstWithHyphens,
+            @Column(pattern = "M-d-yyyy") LocalDate monthFirstWithHyphens,
+            @Column(pattern = "d/M/yyyy H:mm[:ss]") LocalDateTime dayFirstWithTime,
+            @Column(pattern = "M/d/yyyy H:mm[:ss]") LocalDateTime monthFirstWithTime,
+            @Column(pattern = "d/M/yyyy h:mm[:ss] a") LocalDateTime dayFirstWithHalves,
+            @Column(pattern = "M/d/yyyy h:mm[:ss] a") LocalDateTime monthFirstWithHalves) {}
+
+    /** A plus or a zero in front marks a code, such as a telephone number, which a number would not keep. */
+    private static final String NO_CODE = "(?!\\+|-?0[\\dxX])";
+
+    /** More than the 17 digits that a double has. */
+    private static final String TOO_PRECISE = "[-0.,]*+(?:[^\\deE]?\\d){18}";
+
+    private static final Pattern GROUPED_BY_POINTS = Pattern.compile("-?[1-9]\\d{0,2}(?:\\.\\d{3})++");
+
+    /** The usual texts of the candidates whose parsers take more. */
+    private static final Map<String, String> USUAL = Map.of(
+            "whole",
+            NO_CODE + "-?\\d+",
+            "real",
+            NO_CODE + "(?!" + TOO_PRECISE + ").*",
+            "grouped",
+            NO_CODE + "[^eE]*",
+            "exact",
+            NO_CODE + "[^eE]*",
+            "flag",
+            "(?i)true|false|yes|no",
+            "date",
+            "[^:]*",
+            "instant",
+            ".*:.*(?:Z|UTC|GMT|]|[+-]\\d\\d(?::?\\d\\d)?)",
+            "time",
+            ".*:.*");
+
+    private record Candidate(ScalarType parser, Pattern usual) {
+        boolean isTime() {
+            return parser.javaClass().getPackageName().equals("java.time");
+        }
+    }
+
+    private static final List<Candidate> ALL = RowType.of(Candidates.class).fields().stream()
+            .map(field ->
+                    new Candidate((ScalarType) field.type(), Pattern.compile(USUAL.getOrDefault(field.name(), ".*"))))
+            .toList();
+
+    private final List<Candidate> left = new ArrayList<>(ALL);
+    private boolean anyValue;
+    private boolean anyNull;
+
+    /** A text such as 12.500 from a file with semicolons, where the point may group digits; or null. */
+    private String withPoint;
+
+    private boolean anyFraction;
+
+    /** Takes a cell of CSV or the like, which may be null. */
+    void add(String text, NumberStyle style) {
+        add(text, style, false);
+    }
+
+    /** Takes a string of a format that has numbers and booleans of its own. */
+    void addQuoted(String text) {
+        add(text, NumberStyle.POINT, true);
+    }
+
+    private void add(String text, NumberStyle style, boolean quoted) {
+        anyNull |= text == null;
+        if (text == null || left.isEmpty()) {
+            return;
+        }
+        List<Object> values = new ArrayList<>();
+        left.removeIf(candidate -> !takes(candidate, text, style, quoted, values));
+        // NaN is a double and no whole number, and so counts as both.
+        anyNull |= values.contains(null);
+        anyValue |= values.stream().anyMatch(value -> value != null);
+        if (style == NumberStyle.SEMICOLONS && GROUPED_BY_POINTS.matcher(text).matches()) {
+            withPoint = text;
+        } else {
+            anyFraction |= text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
+        }
+    }
+
+    private static boolean takes(
+            Candidate candidate, String text, NumberStyle style, boolean quoted, List<Object> values) {
+        Object value;
+        try {
+            value = candidate.parser.parse(text, style);
+        } catch (BadValue e) {
+            return false;
+        }
+        boolean noDigits = value == null || (value instanceof Double real && !Double.isFinite(real));
+        boolean usual = noDigits
+                || ((!quoted || candidate.isTime())
+                        && candidate.usual.matcher(text.strip()).matches());
+        if (usual) {
+            values.add(value);
+        }
+        return usual;
+    }
+
+    /**
+     * @param whole whether the texts were all that the column has, so that it may be known to have no null
+     * @param doubts is told, in a clause, if the texts have two meanings. They then stay text.
+     */
+    Shape.Scalar result(boolean whole, Consumer<String> doubts) {
+        if (left.isEmpty() || !anyValue) {
+            return new Shape.Scalar(String.class);
+        }
+        ScalarType first = left.get(0).parser;
+        ScalarType second = left.size() > 1 ? left.get(1).parser : null;
+        if (second != null && !first.pattern().isEmpty() && second.javaClass() == first.javaClass()) {
+            doubts.accept("the day or the month may come first. Declare it as " + first + " with @Column(pattern = \""
+                    + first.pattern() + "\") or @Column(pattern = \"" + second.pattern() + "\")");
+            return new Shape.Scalar(String.class);
+        }
+        if (first.javaClass() == Double.class && withPoint != null && !anyFraction) {
+            doubts.accept(withPoint + " may have a fraction or grouped digits. Declare it as Double with"
+                    + " @Column(pattern = \"#,##0.00\") or @Column(pattern = \"#.##0,00\")");
+            return new Shape.Scalar(String.class);
+        }
+        Class<?> primitive = MethodType.methodType(first.javaClass()).unwrap().returnType();
+        return new Shape.Scalar(whole && !anyNull ? primitive : first.javaClass(), first.pattern(), 0, 0);
+    }
+}

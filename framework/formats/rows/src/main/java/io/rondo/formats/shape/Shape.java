@@ -1,0 +1,92 @@
+package io.rondo.formats.shape;
+
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The Java type as which a column can be read. */
+public sealed interface Shape {
+    /**
+     * @param type a primitive if no value is null
+     * @param pattern for {@code @Column}, or the empty string
+     * @param precision for {@code @Decimal}, or 0
+     */
+    record Scalar(Class<?> type, String pattern, int precision, int scale) implements Shape {
+        public Scalar(Class<?> type) {
+            this(type, "", 0, 0);
+        }
+
+        @Override
+        public Scalar nullable() {
+            return new Scalar(MethodType.methodType(type).wrap().returnType(), pattern, precision, scale);
+        }
+    }
+
+    record ListOf(Shape element) implements Shape {}
+
+    record MapOf(Scalar key, Shape value) implements Shape {}
+
+    record Struct(List<Member> members) implements Shape {}
+
+    /** @param optional whether some files lack it */
+    record Member(String name, Shape shape, boolean optional) {
+        public Member(String name, Shape shape) {
+            this(name, shape, false);
+        }
+    }
+
+    /** @param reason a clause */
+    record Unreadable(String reason) implements Shape {}
+
+    /** The same for values that may be null. */
+    default Shape nullable() {
+        return this;
+    }
+
+    /** A shape that reads the values of both, as of two files or of the branches of a union. */
+    static Shape merge(Shape one, Shape other) {
+        if (one.equals(other)) {
+            return one;
+        } else if (one instanceof Scalar a && other instanceof Scalar b) {
+            return mergeScalars(a.nullable(), b.nullable());
+        } else if (one instanceof ListOf a && other instanceof ListOf b) {
+            return new ListOf(merge(a.element, b.element));
+        } else if (one instanceof MapOf a && other instanceof MapOf b) {
+            return new MapOf(mergeScalars(a.key, b.key), merge(a.value, b.value));
+        } else if (one instanceof Struct a && other instanceof Struct b) {
+            return mergeStructs(a, b);
+        }
+        return new Unreadable("its values have different shapes");
+    }
+
+    private static Scalar mergeScalars(Scalar one, Scalar other) {
+        if (one.type == other.type) {
+            return one.equals(other) ? one : new Scalar(one.type);
+        }
+        Set<Class<?>> both = Set.of(one.type, other.type);
+        if (both.equals(Set.of(Integer.class, Long.class))) {
+            return new Scalar(Long.class);
+        }
+        return new Scalar(
+                Set.of(Integer.class, Float.class, Double.class).containsAll(both) ? Double.class : String.class);
+    }
+
+    private static Struct mergeStructs(Struct one, Struct other) {
+        Map<String, Member> unmatched = new LinkedHashMap<>();
+        other.members.forEach(member -> unmatched.put(member.name, member));
+        List<Member> members = new ArrayList<>();
+        for (Member member : one.members) {
+            Member twin = unmatched.remove(member.name);
+            members.add(
+                    twin == null
+                            ? new Member(member.name, member.shape.nullable(), true)
+                            : new Member(
+                                    member.name, merge(member.shape, twin.shape), member.optional || twin.optional));
+        }
+        unmatched.values().forEach(member -> members.add(new Member(member.name, member.shape.nullable(), true)));
+        return new Struct(members);
+    }
+}
