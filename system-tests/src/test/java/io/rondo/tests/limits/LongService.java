@@ -15,6 +15,9 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /**
  * A service that runs jobs with a JDBC driver's jar on one embedded engine. It fails unless it uses as much after the
@@ -102,8 +105,10 @@ final class LongService {
         int firstJobs = Math.max(MIN_FIRST_JOBS, jobs / 10);
         int roomInHistory = Math.max(0, Math.min(jobs, HISTORY_JOBS) - firstJobs);
         try (Rondo rondo = Rondo.embedded(Map.of("rondo.keep-jobs", Integer.toString(KEPT_JOBS)))) {
+            objects(); // loads classes
             run(rondo, args[0], firstJobs);
             Use first = settled();
+            String firstObjects = objects();
             System.out.println("after " + firstJobs + " jobs: " + first);
 
             run(rondo, args[0], jobs - firstJobs);
@@ -114,9 +119,21 @@ final class LongService {
             }
             System.out.println("after " + jobs + " jobs: " + last);
             if (!last.isAbout(first, roomInHistory)) {
+                System.out.println("First:\n" + firstObjects + "\nLast:\n" + objects());
                 throw new AssertionError("The service has grown.");
             }
         }
+    }
+
+    /** The classes whose objects take the most memory. */
+    private static String objects() throws JMException {
+        Object histogram = ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {new String[0]},
+                        new String[] {String[].class.getName()});
+        return histogram.toString().lines().limit(20).collect(Collectors.joining("\n"));
     }
 
     /** A thread of a job may end only after a collection, and then frees more. */

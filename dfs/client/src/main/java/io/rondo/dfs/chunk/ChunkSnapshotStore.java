@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class ChunkSnapshotStore implements SnapshotStore {
         private final ChunkClient chunks = writer.get();
         private final String writerId;
         private final List<ChunkRef> written = new ArrayList<>();
-        private final byte[] chunk = new byte[CHUNK];
+        private byte[] chunk = new byte[FIRST_CHUNK];
         private int filled;
 
         ChunkOutput(String writerId) {
@@ -81,6 +82,9 @@ public final class ChunkSnapshotStore implements SnapshotStore {
             for (int done = 0; done < length; ) {
                 int size = written.isEmpty() ? FIRST_CHUNK : CHUNK;
                 int part = Math.min(length - done, size - filled);
+                if (filled + part > chunk.length) { // most snapshots are far smaller than a chunk
+                    chunk = Arrays.copyOf(chunk, Math.min(CHUNK, 2 * (filled + part)));
+                }
                 System.arraycopy(bytes, offset + done, chunk, filled, part);
                 filled += part;
                 done += part;
