@@ -63,7 +63,7 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-    public <T> T shared(int operator, Class<T> type, Callable<T> load) throws Exception {
+    public <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
         return tables.get(operator, type, load, attempt::checkCancelled);
     }
 

@@ -1,44 +1,139 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.plan.operator.BatchHost;
+import io.rondo.plan.table.Crew;
 import java.lang.ref.SoftReference;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The tables of a job's lookups and hash joins in this process. One attempt loads a table, and all share it. A table
- * that no attempt uses is dropped when memory is short. Thread-safe.
+ * The tables of a job's lookups and hash joins in this process. One attempt loads a table, those that wait for it help,
+ * and all share it. A table that no attempt uses is dropped when memory is short. Thread-safe.
  */
 final class BroadcastTables {
+    private static final long WAIT_MILLIS = 1000;
+
     private final Map<Key, Slot> slots = new ConcurrentHashMap<>();
 
     private record Key(int number, Class<?> type) {}
 
-    private static final class Slot {
-        private final ReentrantLock lock = new ReentrantLock();
-        private SoftReference<Object> table = new SoftReference<>(null);
-    }
-
     /**
      * @param number tells the job's tables of one type apart
-     * @param waiting called each second while another attempt loads the table
+     * @param waiting called at least each second while another attempt loads the table
      */
-    <T> T get(int number, Class<T> type, Callable<T> load, Runnable waiting) throws Exception {
+    <T> T get(int number, Class<T> type, BatchHost.Load<T> load, Runnable waiting) throws Exception {
         Slot slot = slots.computeIfAbsent(new Key(number, type), key -> new Slot());
-        while (!slot.lock.tryLock(1, TimeUnit.SECONDS)) {
+        for (Ranges open = slot.enter(); open != null; open = slot.enter()) {
+            open.work();
             waiting.run();
         }
+        T table = null;
         try {
-            T table = type.cast(slot.table.get());
-            if (table == null) {
-                table = load.call();
-                slot.table = new SoftReference<>(table);
-            }
+            table = type.cast(slot.table.get());
+            table = table != null ? table : load.call(slot);
             return table;
         } finally {
-            slot.lock.unlock();
+            slot.leave(table);
+        }
+    }
+
+    /** One attempt at a time is inside, to take the table or to load it. */
+    private static final class Slot implements Crew {
+        private volatile SoftReference<Object> table = new SoftReference<>(null);
+        private boolean occupied;
+        private Ranges ranges = Ranges.NONE;
+
+        /** Returns null if the caller is inside. Otherwise it has waited a while, and gets what it can help with. */
+        synchronized Ranges enter() throws InterruptedException {
+            long end = System.nanoTime() + WAIT_MILLIS * 1_000_000;
+            while (occupied && ranges.areTaken() && System.nanoTime() - end < 0) {
+                wait(WAIT_MILLIS);
+            }
+            if (occupied) {
+                return ranges;
+            }
+            occupied = true;
+            return null;
+        }
+
+        synchronized void leave(Object loaded) {
+            table = new SoftReference<>(loaded);
+            occupied = false;
+            notifyAll();
+        }
+
+        @Override
+        public void forRanges(int count, int step, Work work) {
+            Ranges all = new Ranges(count, step, work);
+            offer(all);
+            all.work();
+            offer(Ranges.NONE);
+            all.await();
+        }
+
+        private synchronized void offer(Ranges next) {
+            ranges = next;
+            notifyAll();
+        }
+    }
+
+    /** Work that any thread takes range by range. A failure is thrown to the thread that waits for it. */
+    private static final class Ranges {
+        static final Ranges NONE = new Ranges(0, 1, (from, to) -> {});
+
+        private final int count;
+        private final int step;
+        private final int pieces;
+        private final Crew.Work work;
+        private final AtomicInteger taken = new AtomicInteger();
+        private final AtomicInteger finished = new AtomicInteger();
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private volatile Throwable failure;
+
+        Ranges(int count, int step, Crew.Work work) {
+            this.count = count;
+            this.step = step;
+            this.pieces = count == 0 ? 0 : (count - 1) / step + 1;
+            this.work = work;
+        }
+
+        boolean areTaken() {
+            return taken.get() >= pieces;
+        }
+
+        void work() {
+            while (!areTaken()) {
+                int piece = taken.getAndIncrement();
+                if (piece < pieces) {
+                    run(piece * step);
+                }
+            }
+        }
+
+        private void run(int from) {
+            try {
+                if (failure == null) {
+                    work.run(from, from + Math.min(step, count - from));
+                }
+            } catch (RuntimeException | Error e) {
+                failure = e;
+            }
+            if (finished.incrementAndGet() == pieces) {
+                done.complete(null);
+            }
+        }
+
+        void await() {
+            if (pieces > 0) {
+                done.join();
+            }
+            if (failure instanceof Error error) {
+                throw error;
+            } else if (failure != null) {
+                throw (RuntimeException) failure;
+            }
         }
     }
 }

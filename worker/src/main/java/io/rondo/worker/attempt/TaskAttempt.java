@@ -297,7 +297,7 @@ final class TaskAttempt implements TaskHost {
 
     @Override
     public BroadcastTable table(Shuffle shuffle) throws Exception {
-        return code.tables().get(shuffle.id(), BroadcastTable.class, () -> load(shuffle), attempt::checkCancelled);
+        return code.tables().get(shuffle.id(), BroadcastTable.class, crew -> load(shuffle), attempt::checkCancelled);
     }
 
     private BroadcastTable load(Shuffle shuffle) throws Exception {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
@@ -134,7 +135,9 @@ class BatchesTest {
                                     sale -> "😀".substring(0, 1),
                                     (one, other) -> other.id)
                             .keyBy(id -> "id");
-                case "large" ->
+                case "few find many" -> sales.filter(sale -> sale.id <= 5).semiJoin(again.get(), Sale::id, Sale::id).groupBy(sale -> "found").count();
+case "many find few" -> sales.semiJoin(again.get().filter(sale -> sale.id <= 5), Sale::id, Sale::id).groupBy(sale -> "found").count();
+case "large" ->
                     sales.filter(sale -> sale.id <= 100)
                             .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
                             .map(text -> waiting.getAndDecrement())
@@ -166,7 +169,18 @@ class BatchesTest {
     }
 
     @Test
-    void aMapperKnowsWhereItsRecordCameFrom(MiniCluster cluster) throws Exception {
+void theSmallSideOfAJoinFiltersTheLargeOneBeforeItsShuffle(MiniCluster cluster) throws Exception {
+    for (String kind : List.of("few find many", "many find few")) {
+        // Five rows are too many for this broadcast, and few enough for a filter.
+        Map<String, Long> counters = cluster.run(job(kind).setting("rondo.broadcast-limit", 100).overwriting()).counters();
+
+        assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));
+        assertTrue(counters.get("rondo.map-output-bytes") < ROWS, kind + " " + counters);
+    }
+}
+
+@Test
+void aMapperKnowsWhereItsRecordCameFrom(MiniCluster cluster) throws Exception {
         assertEquals("1000\t10000\n2000\t20000\n3000\t30000\n", output("offsets", cluster));
     }
 

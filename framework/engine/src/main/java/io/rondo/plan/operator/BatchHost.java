@@ -1,5 +1,6 @@
 package io.rondo.plan.operator;
 
+import io.rondo.plan.table.Crew;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.stage.Shuffle;
@@ -14,7 +15,10 @@ public interface BatchHost {
         void accept(ByteView key, ByteView value) throws Exception;
     }
 
-    /** The attempt's one cursor. */
+    /** Makes a table that attempts share. */
+interface Load<T> { T call(Crew crew) throws Exception; }
+
+/** The attempt's one cursor. */
     Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
@@ -36,7 +40,7 @@ public interface BatchHost {
     void readAll(Shuffle shuffle, Visitor visitor) throws Exception;
 
     /** The table of an operator, which one attempt of the process loads for all. */
-    <T> T shared(int operator, Class<T> type, Callable<T> load) throws Exception;
+    <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception;
 
     /**
      * Corrects the counters of a shuffle whose emitter has been given chunks or folded records.

@@ -1,5 +1,7 @@
 package io.rondo.plan.operator;
 
+import io.rondo.plan.stage.JoinStrategy;
+import io.rondo.plan.table.KeyFilter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.codec.ByteView;
@@ -47,6 +49,9 @@ public final class BatchPipeline implements Closeable {
         Optional<BatchWriter> writer(int output);
 
         Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
+
+/** What a planning stage has chosen, by its first operator. */
+JoinStrategy strategy(int planner);
     }
 
     /** A mapper, and where its records go. */
@@ -328,20 +333,33 @@ public final class BatchPipeline implements Closeable {
         }
         Operation.BucketJoin join = joinOf(step);
         boolean onlyKeys = join.join().type().filters() && join.right().id() == shuffle.id();
-        JoinSender sender = new JoinSender(sideOf(step, shuffle), onlyKeys, host, shuffle, singles.input(operator));
+        JoinSender sender = new JoinSender(sideOf(step, shuffle), onlyKeys, keyFilter(operator, join, shuffle), host, shuffle, singles.input(operator));
         senders.put(shuffle.id(), sender);
         ends.put(operator.id(), sender::finish);
         return sender;
     }
 
-    private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
+    /** The keys of the join's other side, if they filter this one. */
+private Optional<KeyFilter> keyFilter(Operator send, Operation.BucketJoin join, Shuffle shuffle) throws Exception {
+Operation.BucketJoin.Filter filter = join.filter().orElse(null);
+if (filter == null || filter.side().id() == shuffle.id() || singles.strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
+return Optional.empty();
+}
+return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
+KeyFilter.Builder keys = new KeyFilter.Builder(sideOf(send.step(), filter.side()).keys());
+host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
+return keys.build();
+}));
+}
+
+private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
         Layouts.Join layout = layouts.join(operator.step(), join.join()).orElse(null);
         if (layout == null) {
             return null;
         }
         long maxBytes = graph.sizes().broadcastLimit() / SHARE_OF_UNMEASURED_TABLE;
         BroadcastSide side = host.shared(
-                operator.id(), BroadcastSide.class, () -> BroadcastSide.load(layout.right(), join, maxBytes, host));
+                operator.id(), BroadcastSide.class, crew -> BroadcastSide.load(layout.right(), join, maxBytes, host, crew));
         sides.add(side);
         if (side.table().isEmpty()) {
             return null;

@@ -1,5 +1,7 @@
 package io.rondo.plan.operator;
 
+import io.rondo.plan.table.Crew;
+import java.util.ArrayList;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.batch.Column;
@@ -24,32 +26,42 @@ import java.util.Optional;
  *     then joined as bytes
  */
 record BroadcastSide(Optional<JoinTable> table) {
-    /** @param maxBytes for a table of sorted records */
-    static BroadcastSide load(Layout layout, Operation.HashJoin join, long maxBytes, BatchHost host) throws Exception {
-        Schema schema = new Schema(List.of(layout.keys(), layout.values()));
+    private static final int CHUNKS_PER_RANGE = 256;
+
+/** @param maxBytes for a table of sorted records */
+    static BroadcastSide load(Layout layout, Operation.HashJoin join, long maxBytes, BatchHost host, Crew crew) throws Exception {
         Optional<ColumnBuffer> all = join.right().inChunks()
-                ? Optional.of(ofChunks(schema, join.right(), host))
-                : ofRecords(layout, schema, join.right(), maxBytes, host);
+                ? Optional.of(ofChunks(layout, join.right(), host, crew))
+                : ofRecords(layout, join.right(), maxBytes, host);
         return new BroadcastSide(all.map(rows -> new JoinTable(
-                layout.keys(), layout.values(), rows, join.join().type().filters())));
+                layout.keys(), layout.values(), rows, join.join().type().filters(), crew)));
     }
 
     /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
-    private static ColumnBuffer ofChunks(Schema schema, Shuffle shuffle, BatchHost host) throws Exception {
-        Deque<ByteView> all = new ArrayDeque<>();
+    private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, Crew crew) throws Exception {
+        List<ByteView> all = new ArrayList<>();
         host.readAll(shuffle, (bucket, chunk) -> all.add(new ByteView(chunk.copy())));
-        ColumnBuffer rows = new ColumnBuffer(
-                schema.width(), all.stream().mapToInt(Chunks::rowsOf).sum());
-        Chunks chunks = new Chunks(schema);
-        while (!all.isEmpty()) {
-            host.progress();
-            chunks.decode(all.remove(), rows);
+        int[] starts = new int[all.size() + 1];
+        for (int i = 0; i < all.size(); i++) {
+            starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
         }
+        ColumnBuffer rows = ColumnBuffer.ofSize(schemaOf(layout).width(), starts[all.size()]);
+        crew.forRanges(all.size(), CHUNKS_PER_RANGE, (from, to) -> {
+            Chunks chunks = new Chunks(schemaOf(layout));
+            for (int i = from; i < to; i++) {
+                chunks.decode(all.set(i, null), rows, starts[i]);
+            }
+        });
         return rows;
     }
 
+    private static Schema schemaOf(Layout layout) {
+        return new Schema(List.of(layout.keys(), layout.values()));
+    }
+
     private static Optional<ColumnBuffer> ofRecords(
-            Layout layout, Schema schema, Shuffle shuffle, long maxBytes, BatchHost host) throws Exception {
+            Layout layout, Shuffle shuffle, long maxBytes, BatchHost host) throws Exception {
+Schema schema = schemaOf(layout);
         ColumnBuffer rows = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         long[] bytes = {0};
         Collector collector = new Collector(layout, host, batch -> {

@@ -1,5 +1,6 @@
 package io.rondo.plan.operator;
 
+import io.rondo.plan.table.Crew;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.graph.Action;
@@ -95,7 +96,7 @@ final class BucketJoin extends ChunkReceiver {
     }
 
     private JoinTable tableOfRight() {
-        return new JoinTable(right.layout.keys(), right.layout.values(), right.rows, type.filters());
+        return new JoinTable(right.layout.keys(), right.layout.values(), right.rows, type.filters(), Crew.ALONE);
     }
 
     /** The rows of one side that are in memory. */

@@ -1,5 +1,7 @@
 package io.rondo.plan.operator;
 
+import io.rondo.plan.table.KeyFilter;
+import java.util.Optional;
 import io.rondo.api.Emitter;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.stage.Layouts.Layout;
@@ -25,13 +27,18 @@ final class JoinSender implements BatchSink {
     private final Shuffle shuffle;
     private final ChunkEmitter out;
     private final boolean onlyKeys;
-    private final int[] kept = new int[Column.BATCH_ROWS];
+    private final Optional<KeyFilter> filter;
+private final long[] hashes = new long[Column.BATCH_ROWS];
+private final int[] kept = new int[Column.BATCH_ROWS];
     private long offered;
     private long sent;
     private long waiting;
 
-    /** @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind */
-    JoinSender(Layout layout, boolean onlyKeys, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
+    /**
+ * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
+ * @param filter the keys of the other side, if rows without a partner can stay behind
+ */
+    JoinSender(Layout layout, boolean onlyKeys, Optional<KeyFilter> filter, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
         this.layout = layout;
         this.schema = new Schema(List.of(layout.keys(), layout.values()));
         this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
@@ -39,16 +46,23 @@ final class JoinSender implements BatchSink {
         this.shuffle = shuffle;
         this.out = new ChunkEmitter(layout.keys(), schema, shuffle, out);
         this.onlyKeys = onlyKeys;
+this.filter = filter;
     }
 
     @Override
     public void accept(Batch batch) throws IOException {
         Column[] keys = batch.tableKeys(layout.keys());
         Batch some = onlyKeys ? batch.withRows(kept, withoutRuns(keys, batch.rows(), batch.count())) : batch;
-        int before = buffer.size();
+        if (filter.isPresent()) {
+some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));
+}
+offered += batch.count();
+if (some.count() == 0) {
+return;
+}
+int before = buffer.size();
         buffer.append(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
-        offered += batch.count();
-        waiting += schema.weigh(buffer.columns(), before, buffer.size());
+waiting += schema.weigh(buffer.columns(), before, buffer.size());
         if (buffer.size() >= ROWS || waiting >= BYTES) {
             flush();
         }

@@ -14,6 +14,8 @@ import java.util.List;
  * @param foldBuffer the bytes of keys that a task folds in memory before it spills; it decides which values meet first
  * @param mergeWidth the number of spills or segments that are folded at once, for the same reason
  * @param batches whether tasks work on batches of columns where they can
+ * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
+ *     their stages without that
  */
 public record JobSizes(
         List<Integer> splits,
@@ -21,7 +23,8 @@ public record JobSizes(
         long broadcastLimit,
         int foldBuffer,
         int mergeWidth,
-        boolean batches) {
+        boolean batches,
+boolean keyFilters) {
     /**
      * @param bytes a rough estimate of what the step leaves
      * @param partitions of a shuffle at this step, unless the program gives their number
@@ -33,7 +36,7 @@ public record JobSizes(
     public JobSizes with(int step, List<byte[]> boundaries) {
         List<StepSize> changed = new ArrayList<>(steps);
         changed.set(step, new StepSize(steps.get(step).bytes, steps.get(step).partitions, boundaries));
-        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth, batches);
+        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters);
     }
 
     /** The number of partitions of a step's shuffle. */

@@ -1,5 +1,6 @@
 package io.rondo.plan.stage;
 
+import io.rondo.plan.stage.Operation.BucketJoin.Filter;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.ShuffleFormat;
@@ -20,10 +21,14 @@ import java.util.Set;
  * </ol>
  *
  * In a job that works on batches, sides that are shuffled for this join are not sorted unless a later step sees their order.
- * They are joined by hash tables instead.
+ * They are joined by hash tables instead, and the keys of a side that was measured filter the other one. If the left side
+ * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
  */
 final class JoinCutter {
-    private final GraphDraft graph;
+    /** Estimates are rough, so a left side is taken for the smaller only if the right one is so many times its size. */
+private static final int CLEARLY_LARGER = 2;
+
+private final GraphDraft graph;
     private final JobSizes sizes;
     private final Optional<Layouts> layouts;
     private final Step step;
@@ -43,7 +48,15 @@ final class JoinCutter {
     PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
         // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
         boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
-        return swap ? choose(join.swapped(), right, left) : choose(join, left, right);
+        if (swap) {
+return choose(join.swapped(), right, left);
+}
+boolean leftFilters = sizes.keyFilters()
+&& sizes.broadcastLimit() > 0
+&& estimate(1) / CLEARLY_LARGER > estimate(0)
+&& isUnsorted(join)
+&& StageDraft.mayWait(right.stages(), left.stages());
+return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
     }
 
     private long estimate(int side) {
@@ -66,7 +79,7 @@ final class JoinCutter {
             return merge(join.swapped(), right, left);
         }
         return isUnsorted(join)
-                ? byBuckets(join, left, graph.sendInChunks(step, right, partitions))
+                ? byBuckets(join, graph.sendInChunks(step, right, partitions), left, Optional.empty())
                 : merge(join, shuffled(join, left), right);
     }
 
@@ -74,11 +87,29 @@ final class JoinCutter {
         return layouts.isPresent() && layouts.get().joinsUnsorted(step, join);
     }
 
-    private PlacedOperator byBuckets(Action.Join join, PlacedOperator left, Shuffle right) {
-        PlacedOperator received = graph.receive(step, graph.sendInChunks(step, left, partitions));
-        graph.read(received, right);
-        return graph.add(step, new Operation.BucketJoin(join, right), received);
-    }
+    private PlacedOperator byBuckets(Action.Join join, Shuffle right, PlacedOperator left, Optional<Filter> filter) {
+return byBuckets(join, right, graph.sendInChunks(step, left, partitions), filter);
+}
+
+private PlacedOperator byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
+PlacedOperator received = graph.receive(step, left);
+graph.read(received, right);
+return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
+}
+
+private PlacedOperator filteredByLeft(Action.Join join, PlacedOperator left, PlacedOperator right) {
+Shuffle small = graph.sendInChunks(step, left, partitions);
+Filter filter = new Filter(small, measure(small, left, right).operator());
+return byBuckets(join, graph.sendInChunks(step, right, partitions), small, Optional.of(filter));
+}
+
+/** Adds the planning stage that measures a side which is sent already. The other side waits for both. */
+private PlacedOperator measure(Shuffle sent, PlacedOperator side, PlacedOperator other) {
+PlacedOperator planner = graph.plan(step, graph.add(step, new Operation.Measure(sent), side), new Operation.ChooseJoin());
+other.await(planner.stages());
+other.await(side.stages());
+return planner;
+}
 
     /**
      * Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of
@@ -109,21 +140,19 @@ final class JoinCutter {
         Shuffle table = isUnsorted(join)
                 ? graph.sendInChunks(step, right, partitions)
                 : graph.send(step, right, join.right(), partitions);
-        PlacedOperator planner =
-                graph.plan(step, graph.add(step, new Operation.Measure(table), right), new Operation.ChooseJoin());
-        left.await(planner.stages());
-        left.await(right.stages());
-        PlacedOperator hashed =
-                graph.add(step, new Operation.HashJoin(join, table), when(planner, JoinStrategy.BROADCAST, left));
-        PlacedOperator sent = when(planner, JoinStrategy.SORT_MERGE, left);
+        PlacedOperator planner = measure(table, right, left);
+PlacedOperator hashed =
+                graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
+        PlacedOperator sent = when(planner, false, left);
+Optional<Filter> filter = join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.operator()));
         PlacedOperator merged =
-                table.inChunks() ? byBuckets(join, sent, table) : merge(join, shuffled(join, sent), right);
+                table.inChunks() ? byBuckets(join, table, sent, filter) : merge(join, shuffled(join, sent), right);
         merged.await(planner.stages());
         merged.stages().forEach(stage -> stage.planner = planner.operator());
         return graph.add(step, new Operation.Union(), hashed, merged);
     }
 
-    private PlacedOperator when(PlacedOperator planner, JoinStrategy strategy, PlacedOperator records) {
-        return graph.add(step, new Operation.When(planner.operator(), strategy), records);
+    private PlacedOperator when(PlacedOperator planner, boolean broadcast, PlacedOperator records) {
+        return graph.add(step, new Operation.When(planner.operator(), broadcast), records);
     }
 }

@@ -167,33 +167,33 @@ public final class Chunks {
         return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
     }
 
-    /** Appends a chunk's rows. */
-    public void decode(ByteView chunk, ColumnBuffer target) {
+    /** Appends a chunk's rows, with as many of their first columns as the schema has. */
+public void decode(ByteView chunk, ColumnBuffer target) {
+decode(chunk, target, target.extend(rowsOf(chunk)));
+}
+
+/** The same, into rows that the target has already. */
+public void decode(ByteView chunk, ColumnBuffer target, int at) {
         in.reset(chunk.bytes, chunk.offset, chunk.length);
         int count = in.readLength();
-        int at = target.extend(count);
+        
         for (int i = 0; i < schema.width(); i++) {
             int form = in.bytes[in.position++];
             if (form == MISSING) {
                 target.fillMissing(i, at, count);
             } else if (Column.holdsNumbers(schema.type(i))) {
-                readNumbers(target.column(i, true), at, count, form == NULLABLE);
+                readNulls(target.nulls(i, form == NULLABLE), at, count, form == NULLABLE);
+unpack(target.column(i, true).numbers, at, count);
             } else {
                 readObjects(i, target.column(i, false).objects, at, count);
             }
         }
     }
 
-    private void readNumbers(Column column, int at, int count, boolean nullable) {
-        if (column.nulls != null) {
-            Arrays.fill(column.nulls, at, at + count, false);
+    private void readNulls(boolean[] nulls, int at, int count, boolean nullable) {
+        for (int i = 0; nulls != null && i < count; i++) {
+            nulls[at + i] = nullable && in.bytes[in.position++] != 0;
         }
-        for (int i = 0; nullable && i < count; i++) {
-            if (in.bytes[in.position++] != 0) {
-                column.setNull(at + i);
-            }
-        }
-        unpack(column.numbers, at, count);
     }
 
     private void unpack(long[] target, int at, int count) {

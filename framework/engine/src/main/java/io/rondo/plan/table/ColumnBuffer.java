@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * Columns to which rows are appended. A column is made when the first rows that have it arrive; rows that lack it
- * have 0 there. For one thread.
+ * have 0 there. For one thread, except that several may decode chunks into rows that exist already.
  */
 public final class ColumnBuffer {
     final Column[] columns;
@@ -17,7 +17,14 @@ public final class ColumnBuffer {
         this.capacity = capacity;
     }
 
-    /** The columns; their arrays may be replaced when rows are appended. */
+    /** A buffer with so many rows, which are still to be filled. */
+public static ColumnBuffer ofSize(int width, int rows) {
+ColumnBuffer buffer = new ColumnBuffer(width, rows);
+buffer.extend(rows);
+return buffer;
+}
+
+/** The columns; their arrays may be replaced when rows are appended. */
     public Column[] columns() {
         return columns;
     }
@@ -41,15 +48,24 @@ public final class ColumnBuffer {
     }
 
     /** A column, which is made if it is not there yet. */
-    Column column(int index, boolean numbers) {
+    synchronized Column column(int index, boolean numbers) {
         if (columns[index] == null) {
             columns[index] = numbers ? Column.ofNumbers(capacity) : Column.ofObjects(capacity);
         }
         return columns[index];
     }
 
-    /** Sets a range of rows that lack a column. */
-    void fillMissing(int index, int from, int count) {
+    /** Which numbers of a column are null. Null if none has been so far, unless the array is needed now. */
+synchronized boolean[] nulls(int index, boolean needed) {
+Column column = column(index, true);
+if (needed && column.nulls == null) {
+column.nulls = new boolean[capacity];
+}
+return column.nulls;
+}
+
+/** Sets a range of rows that lack a column. */
+synchronized void fillMissing(int index, int from, int count) {
         if (columns[index] != null) {
             Arrays.fill(columns[index].numbers, from, from + count, 0);
         }

@@ -7,11 +7,10 @@ import java.util.Arrays;
 /**
  * Numbers different keys in the order of their arrival, so the order of a table never depends on its size. Keys stay in
  * columns. A slot has the number of a key plus 1, or 0; collisions go to the next slot, and at most half are used.
- *
- * <p>One thread adds keys. After that, any number may find them.
+ * For one thread.
  */
 final class KeyTable {
-    static final int NONE = -1;
+    private static final int NONE = -1;
 
     /** The bytes of a key besides its columns: its hash, and two to four slots. */
     static final int OVERHEAD = 20;
@@ -34,7 +33,7 @@ final class KeyTable {
         this.slots = new int[slotsFor(expected)];
     }
 
-    private static int slotsFor(int keys) {
+    static int slotsFor(int keys) {
         return 4 * Integer.highestOneBit(Math.max(1, keys - 1));
     }
 
@@ -46,9 +45,7 @@ final class KeyTable {
         return keys.columns;
     }
 
-    long hashOf(int key) {
-        return hashes[key];
-    }
+    
 
     /** Puts the number of each listed row's key into {@code found}. A new key gets the next number. */
     void add(Column[] batch, int[] rows, int count, int[] found) {
@@ -135,29 +132,6 @@ final class KeyTable {
                 }
                 slots[slot] = key + 1;
             }
-        }
-    }
-
-    /**
-     * Puts the number of each listed row's key into {@code found}, or {@link #NONE}. The first loop has no branch, so
-     * that the processor waits for many cache misses at once.
-     */
-    void find(Column[] batch, int[] rows, long[] rowHashes, int count, int[] found) {
-        int mask = slots.length - 1;
-        for (int i = 0; i < count; i++) {
-            found[i] = slots[(int) rowHashes[i] & mask] - 1;
-        }
-        boolean exact = numbers && KeyHashes.areNumbers(shape, batch);
-        for (int i = 0; i < count; i++) {
-            long hash = rowHashes[i];
-            int slot = (int) hash & mask;
-            int key = found[i];
-            while (key != NONE
-                    && !(hashes[key] == hash && (exact || KeyHashes.equal(batch, rows[i], keys.columns, key)))) {
-                slot = (slot + 1) & mask;
-                key = slots[slot] - 1;
-            }
-            found[i] = key;
         }
     }
 

@@ -176,8 +176,11 @@ public final class Pipeline implements AutoCloseable {
 
     private boolean isChosen(Operator operator) {
         return !(operator.operation() instanceof Operation.When when)
-                || JoinStrategy.decode(host.choice(graph.stageOf(when.planner()))) == when.strategy();
-    }
+                || (strategy(when.planner()) == JoinStrategy.BROADCAST) == when.broadcast(); }
+
+private JoinStrategy strategy(int planner) {
+return JoinStrategy.decode(host.choice(graph.stageOf(planner)));
+}
 
     /** The emitter that gives records to an operator. */
     private Emitter<Object, Object> input(Operator operator) throws Exception {
@@ -336,7 +339,9 @@ public final class Pipeline implements AutoCloseable {
 
         @Override
         public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception {
-            return host.partition(shuffle);
-        }
+            return host.partition(shuffle); }
+
+@Override
+public JoinStrategy strategy(int planner) { return Pipeline.this.strategy(planner); }
     }
 }

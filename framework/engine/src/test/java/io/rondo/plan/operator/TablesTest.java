@@ -3,6 +3,8 @@ package io.rondo.plan.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.plan.table.KeyFilter;
+import io.rondo.plan.table.Chunks;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.ByteView;
@@ -180,12 +182,11 @@ class TablesTest {
     private List<Row> joined(JoinType type, Keys keys, List<Row> left, List<Row> right, long maxBytes)
             throws Exception {
         Layout layout = keys.withValues(Long.class);
-        Sent rightSide = sent(right, layout);
+        Sent rightSide = sent(right, layout, Optional.of(keysOf(left, layout)));
         Function2<Object, Object, Object> function = TablesTest::result;
         Action.Join join = new Action.Join(type, null, null, null, null, function, false);
         List<Row> results = new ArrayList<>();
-        sent(left, layout)
-                .giveTo(new BucketJoin(
+        sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout))).giveTo(new BucketJoin(
                         join,
                         new Layouts.Join(layout, layout, layout),
                         maxBytes,
@@ -195,11 +196,31 @@ class TablesTest {
         return results;
     }
 
-    /** From several tasks, so that a bucket has several chunks. */
-    private Sent sent(List<Row> rows, Layout layout) throws Exception {
+    @Test
+void theKeysOfOneSideLetFewOtherRowsPass() throws Exception {
+    for (Keys keys : List.of(KEYS.get(0), KEYS.get(1), KEYS.get(3), KEYS.get(4))) {
+        Layout layout = keys.withValues(Long.class);
+        List<Row> all = new ArrayList<>();
+        for (int n = 0; n < 6000; n++) {
+            all.add(new Row(keys.of.apply(n), 0L));
+        }
+        Sent passed = sent(all, layout, Optional.of(keysOf(all.subList(0, 600), layout)));
+        int rows = passed.chunks().stream().mapToInt(Chunks::rowsOf).sum();
+        assertTrue(rows >= 600 && rows < 700, rows + " rows of " + keys.type);
+    }
+}
+
+private KeyFilter keysOf(List<Row> rows, Layout layout) throws Exception {
+    KeyFilter.Builder filter = new KeyFilter.Builder(layout.keys());
+    sent(rows, layout, Optional.empty()).chunks().forEach(filter::add);
+    return filter.build();
+}
+
+/** From several tasks, so that a bucket has several chunks. */
+    private Sent sent(List<Row> rows, Layout layout, Optional<KeyFilter> filter) throws Exception {
         Sent sent = new Sent();
         for (int from = 0; from < rows.size(); from += 300) {
-            JoinSender sender = new JoinSender(layout, false, host, SHUFFLE, sent);
+            JoinSender sender = new JoinSender(layout, false, filter, host, SHUFFLE, sent);
             feed(rows.subList(from, from + 300), layout, sender);
             sender.finish();
         }
@@ -217,7 +238,9 @@ class TablesTest {
             buckets.computeIfAbsent((Integer) key, k -> new ArrayList<>()).add(new ByteView(((ByteView) chunk).copy()));
         }
 
-        void giveTo(ChunkReceiver receiver) throws Exception {
+        List<ByteView> chunks() { return buckets.values().stream().flatMap(List::stream).toList(); }
+
+void giveTo(ChunkReceiver receiver) throws Exception {
             try (receiver) {
                 buckets.forEach((number, chunks) -> chunks.forEach(chunk -> receiver.emit(number, chunk)));
                 receiver.finish();
@@ -278,7 +301,7 @@ class TablesTest {
         }
 
         @Override
-        public <T> T shared(int operator, Class<T> type, Callable<T> load) {
+        public <T> T shared(int operator, Class<T> type, Load<T> load) {
             throw new UnsupportedOperationException();
         }
 

@@ -42,8 +42,7 @@ class StageDescriberTest {
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
                 100,
                 1 << 20,
-                16,
-                false);
+                16, false, false);
         return new StageNumbers(StageGraph.of(plan, sizes)).specs();
     }
 
