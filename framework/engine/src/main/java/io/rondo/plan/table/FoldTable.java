@@ -139,6 +139,7 @@ public final class FoldTable {
                 Arrays.fill(last.nulls, from, size(), true);
             }
             part.setter.bind(part.states, capacity);
+            part.loop.added(size() - from);
         }
     }
 
@@ -187,6 +188,7 @@ public final class FoldTable {
     /** Removes all groups, and keeps the arrays. */
     public void clear() {
         for (Part part : parts) {
+            part.loop.clear();
             for (Column column : part.states) {
                 if (column.objects != null) {
                     erase(column, 0, size());
