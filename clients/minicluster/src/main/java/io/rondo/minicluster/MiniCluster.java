@@ -9,6 +9,7 @@ import io.rondo.base.disk.Disk;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
@@ -20,6 +21,7 @@ import io.rondo.client.Submission;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.coordination.Coordination;
+import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.zookeeper.EmbeddedZooKeeper;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
@@ -54,7 +56,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -73,8 +78,10 @@ public final class MiniCluster implements AutoCloseable {
     private final MiniClusterSettings shape;
     private final Closer closer = new Closer();
     private final Networks networks;
-    private final EmbeddedZooKeeper zooKeeper;
-    private final byte[] zooKeeperSecret;
+    private final Supplier<Coordination> sessions;
+
+    /** The parts of ZooKeeper that tell its metrics and health. */
+    private final Supplier<List<Monitored>> zooKeeperParts;
     /** By number. */
     private final Map<Integer, RunningNode> nodes = new TreeMap<>();
 
@@ -93,7 +100,7 @@ public final class MiniCluster implements AutoCloseable {
     /**
      * @param data the cluster's directory; closed with the cluster
      * @param embedded whether the cluster serves one client and ends with it. Nobody could read its data or its attempts'
-     *     logs later, so it syncs nothing, and tasks just print.
+     *     logs later, so it syncs nothing, keeps its journals in memory instead of ZooKeeper, and tasks just print.
      */
     MiniCluster(
             MiniClusterSettings shape,
@@ -108,8 +115,19 @@ public final class MiniCluster implements AutoCloseable {
         this.networks = closer.add(networks);
         try {
             Settings settings = shape.settings();
-            zooKeeperSecret = zooKeeperSecret(shape.data().resolve("secrets/all"));
-            zooKeeper = closer.add(startZooKeeper());
+            if (embedded) {
+                ExecutorService listeners = Executors.newCachedThreadPool(new DaemonThreads("coordination"));
+                closer.add(listeners::shutdown);
+                sessions = new MemoryService(listeners)::connect;
+                zooKeeperParts = List::of;
+            } else {
+                byte[] secret = zooKeeperSecret(shape.data().resolve("secrets/all"));
+                EmbeddedZooKeeper zooKeeper =
+                        closer.add(EmbeddedZooKeeper.start(shape.data().resolve("zookeeper"), 0, secret));
+                sessions = () -> ZooKeeperCoordination.connect(new ZooKeeperSettings(
+                        zooKeeper.connectString(), settings.duration(SettingKey.SESSION), secret));
+                zooKeeperParts = zooKeeper::monitored;
+            }
             for (int i = 0; i < shape.nodes(); i++) {
                 startNode(i);
             }
@@ -157,13 +175,6 @@ public final class MiniCluster implements AutoCloseable {
         return new MiniCluster(shape, shape.takeDirectory(), networks, false);
     }
 
-    private EmbeddedZooKeeper startZooKeeper() {
-        Path data = shape.data().resolve("zookeeper");
-        return embedded
-                ? EmbeddedZooKeeper.startTemporary(data, zooKeeperSecret)
-                : EmbeddedZooKeeper.start(data, 0, zooKeeperSecret);
-    }
-
     private void awaitNodes(List<Address> seeds) {
         awaitBriefly(CompletableFuture.allOf(
                 nodes.values().stream().map(running -> running.node().joined()).toArray(CompletableFuture<?>[]::new)));
@@ -184,13 +195,8 @@ public final class MiniCluster implements AutoCloseable {
                 TIMEOUT);
     }
 
-    private Coordination connect() {
-        return ZooKeeperCoordination.connect(new ZooKeeperSettings(
-                zooKeeper.connectString(), shape.settings().duration(SettingKey.SESSION), zooKeeperSecret));
-    }
-
     private void importNames(Path export) {
-        try (Coordination coordination = connect()) {
+        try (Coordination coordination = sessions.get()) {
             new NamespaceImport(
                             coordination,
                             networks.rpc(PeerRole.STORAGE),
@@ -219,7 +225,7 @@ public final class MiniCluster implements AutoCloseable {
     public void startNode(int number, UnaryOperator<StorageNodeSettings> change) {
         List<Path> data = List.of(shape.data().resolve("storage-" + number));
         Closer running = closer.add(new Closer());
-        Coordination coordination = running.add(connect());
+        Coordination coordination = running.add(sessions.get());
         StorageNodeSettings settings =
                 StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
         StorageNode node = running.add(StorageNode.start(
@@ -305,7 +311,7 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     private void startMaster(int number) {
-        Coordination coordination = closer.add(connect());
+        Coordination coordination = closer.add(sessions.get());
         JobMasterSettings settings =
                 JobMasterSettings.of(shape.settings(), "master-" + number, networks.bind(), networks.host());
         boolean shortHistory = embedded && !shape.settings().given().containsKey(SettingKey.HISTORY.key());
@@ -420,7 +426,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** The parts that tell metrics and health, by the name of each daemon that runs now. */
     public Map<String, List<Monitored>> monitored() {
-        Map<String, List<Monitored>> parts = new TreeMap<>(Map.of("zookeeper", zooKeeper.monitored()));
+        Map<String, List<Monitored>> parts = new TreeMap<>(Map.of("zookeeper", zooKeeperParts.get()));
         nodes.forEach((number, running) ->
                 parts.put("storage-" + number, running.node().monitored()));
         workers.forEach((number, worker) -> parts.put("worker-" + number, worker.monitored()));

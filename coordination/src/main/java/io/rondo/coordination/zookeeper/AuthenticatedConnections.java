@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
-import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 
 /**
@@ -88,13 +87,6 @@ public final class AuthenticatedConnections extends NIOServerCnxnFactory {
         }
 
         oldest.close(DisconnectReason.CLIENT_CNX_LIMIT);
-    }
-
-    @Override
-    public void registerConnection(ServerCnxn connection) {
-        if (!(zkServer instanceof ServerWithoutJmx)) {
-            super.registerConnection(connection);
-        }
     }
 
     @Override

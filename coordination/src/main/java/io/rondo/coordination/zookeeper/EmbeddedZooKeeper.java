@@ -14,21 +14,19 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
 /**
- * A ZooKeeper server in this process, on loopback only. It syncs its transaction log at every write, unless it is
- * temporary. Old snapshots and logs are purged at the start and every hour.
+ * A ZooKeeper server in this process, on loopback only. It syncs its transaction log at every write. Old snapshots
+ * and logs are purged at the start and every hour.
  */
 public final class EmbeddedZooKeeper implements AutoCloseable {
     private final DataDirectory directory;
     private final byte[] secret;
-    private final boolean temporary;
     private final ServerSupervisor supervisor;
     private final DatadirCleanupManager purge;
     /** The same after a restart, so that clients find the server again. */
     private int port;
 
-    private EmbeddedZooKeeper(DataDirectory directory, int port, byte[] secret, boolean temporary) {
+    private EmbeddedZooKeeper(DataDirectory directory, int port, byte[] secret) {
         this.directory = directory;
-        this.temporary = temporary;
         this.port = port;
         this.secret = secret.clone();
         this.supervisor = ServerSupervisor.start(directory.path(), this::run);
@@ -47,22 +45,10 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      * @param secret that clients must have; empty to serve all clients
      */
     public static EmbeddedZooKeeper start(Path data, int port, byte[] secret) {
-        return start(data, port, secret, false);
-    }
-
-    /**
-     * Starts a server on a free port whose data nobody reads once this process has ended. So it syncs nothing, and JMX
-     * does not show it.
-     */
-    public static EmbeddedZooKeeper startTemporary(Path data, byte[] secret) {
-        return start(data, 0, secret, true);
-    }
-
-    private static EmbeddedZooKeeper start(Path data, int port, byte[] secret, boolean temporary) {
         ServerDefaults.change();
         DataDirectory directory = DataDirectory.take(data, ServerDefaults.DIRECTORY);
         try {
-            return new EmbeddedZooKeeper(directory, port, secret, temporary);
+            return new EmbeddedZooKeeper(directory, port, secret);
         } catch (RuntimeException e) {
             directory.close();
             throw e;
@@ -87,11 +73,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         AuthenticatedConnections connections = new AuthenticatedConnections();
         connections.requireSecret(secret);
         try {
-            FailStopStorage storage =
-                    temporary ? FailStopStorage.unsynced(directory.path()) : FailStopStorage.durable(directory.path());
-            ZooKeeperServer server = temporary
-                    ? new ServerWithoutJmx(storage)
-                    : new ZooKeeperServer(storage, ServerDefaults.TICK_MILLIS, "");
+            FailStopStorage storage = new FailStopStorage(directory.path());
+            ZooKeeperServer server = new ZooKeeperServer(storage, ServerDefaults.TICK_MILLIS, "");
             server.setMinSessionTimeout(ServerDefaults.MIN_SESSION_MILLIS);
             server.setMaxSessionTimeout(ServerDefaults.MAX_SESSION_MILLIS);
             connections.configure(

@@ -101,7 +101,7 @@ public final class EnsembleServer implements AutoCloseable {
         Peer(Path data, byte[] secret, Optional<Certificates> certificates) throws IOException {
             this.certificates = certificates;
             this.secret = secret;
-            this.storage = FailStopStorage.durable(data);
+            this.storage = new FailStopStorage(data);
         }
 
         @Override

@@ -14,34 +14,10 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
  * could read past that record.
  */
 final class FailStopStorage extends FileTxnSnapLog {
-    private static final String FORCE_SYNC = "zookeeper.forceSync";
-
     private volatile IOException failure;
 
-    private FailStopStorage(Path data) throws IOException {
+    FailStopStorage(Path data) throws IOException {
         super(data.toFile(), data.toFile());
-    }
-
-    /** A storage that syncs its log at every write. */
-    static synchronized FailStopStorage durable(Path data) throws IOException {
-        return new FailStopStorage(data);
-    }
-
-    /**
-     * A storage that survives a restart of the server, but not of the machine. ZooKeeper takes this choice from a system
-     * property when it opens the log, so storages are opened one at a time.
-     */
-    static synchronized FailStopStorage unsynced(Path data) throws IOException {
-        String before = System.setProperty(FORCE_SYNC, "no");
-        try {
-            return new FailStopStorage(data);
-        } finally {
-            if (before == null) {
-                System.clearProperty(FORCE_SYNC);
-            } else {
-                System.setProperty(FORCE_SYNC, before);
-            }
-        }
     }
 
     /**
