@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** What an attempt gives its steps that work on batches, and what these have counted. For one thread. */
 final class AttemptBatches implements BatchHost {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
@@ -21,6 +20,7 @@ import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -135,9 +135,16 @@ class BatchesTest {
                                     sale -> "😀".substring(0, 1),
                                     (one, other) -> other.id)
                             .keyBy(id -> "id");
-                case "few find many" -> sales.filter(sale -> sale.id <= 5).semiJoin(again.get(), Sale::id, Sale::id).groupBy(sale -> "found").count();
-case "many find few" -> sales.semiJoin(again.get().filter(sale -> sale.id <= 5), Sale::id, Sale::id).groupBy(sale -> "found").count();
-case "large" ->
+                case "few find many" ->
+                    sales.filter(sale -> sale.id <= 5)
+                            .semiJoin(again.get(), Sale::id, Sale::id)
+                            .groupBy(sale -> "found")
+                            .count();
+                case "many find few" ->
+                    sales.semiJoin(again.get().filter(sale -> sale.id <= 5), Sale::id, Sale::id)
+                            .groupBy(sale -> "found")
+                            .count();
+                case "large" ->
                     sales.filter(sale -> sale.id <= 100)
                             .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
                             .map(text -> waiting.getAndDecrement())
@@ -169,18 +176,20 @@ case "large" ->
     }
 
     @Test
-void theSmallSideOfAJoinFiltersTheLargeOneBeforeItsShuffle(MiniCluster cluster) throws Exception {
-    for (String kind : List.of("few find many", "many find few")) {
-        // Five rows are too many for this broadcast, and few enough for a filter.
-        Map<String, Long> counters = cluster.run(job(kind).setting("rondo.broadcast-limit", 100).overwriting()).counters();
+    void theSmallSideOfAJoinFiltersTheLargeOneBeforeItsShuffle(MiniCluster cluster) throws Exception {
+        for (String kind : List.of("few find many", "many find few")) {
+            // Five rows are too many for this broadcast, and few enough for a filter.
+            Map<String, Long> counters = cluster.run(
+                            job(kind).setting("rondo.broadcast-limit", 100).overwriting())
+                    .counters();
 
-        assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));
-        assertTrue(counters.get("rondo.map-output-bytes") < ROWS, kind + " " + counters);
+            assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));
+            assertTrue(counters.get("rondo.map-output-bytes") < ROWS, kind + " " + counters);
+        }
     }
-}
 
-@Test
-void aMapperKnowsWhereItsRecordCameFrom(MiniCluster cluster) throws Exception {
+    @Test
+    void aMapperKnowsWhereItsRecordCameFrom(MiniCluster cluster) throws Exception {
         assertEquals("1000\t10000\n2000\t20000\n3000\t30000\n", output("offsets", cluster));
     }
 

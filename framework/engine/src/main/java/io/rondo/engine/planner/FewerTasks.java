@@ -67,7 +67,13 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
             }
         }
         return new JobSizes(
-                sizes.splits(), steps, sizes.broadcastLimit(), sizes.foldBuffer(), sizes.mergeWidth(), sizes.batches(), sizes.keyFilters());
+                sizes.splits(),
+                steps,
+                sizes.broadcastLimit(),
+                sizes.foldBuffer(),
+                sizes.mergeWidth(),
+                sizes.batches(),
+                sizes.keyFilters());
     }
 
     /** A multiple of the slots, so that all are busy to the end. */

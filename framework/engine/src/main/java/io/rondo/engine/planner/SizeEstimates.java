@@ -71,7 +71,8 @@ public final class SizeEstimates {
                 broadcastLimit,
                 (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
                 MERGE_WIDTH,
-                Arrays.stream(inputBytes).sum() >= batchThreshold, true);
+                Arrays.stream(inputBytes).sum() >= batchThreshold,
+                true);
     }
 
     /** The fold buffer of tasks that run in this process. */

@@ -1,12 +1,11 @@
 package io.rondo.plan.operator;
 
-import io.rondo.plan.table.Crew;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.table.Crew;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 /** What an engine gives the steps of an attempt that work on batches. All methods are called on the task's thread. */
 public interface BatchHost {
@@ -16,9 +15,11 @@ public interface BatchHost {
     }
 
     /** Makes a table that attempts share. */
-interface Load<T> { T call(Crew crew) throws Exception; }
+    interface Load<T> {
+        T call(Crew crew) throws Exception;
+    }
 
-/** The attempt's one cursor. */
+    /** The attempt's one cursor. */
     Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */

@@ -1,7 +1,5 @@
 package io.rondo.plan.operator;
 
-import io.rondo.plan.stage.JoinStrategy;
-import io.rondo.plan.table.KeyFilter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.codec.ByteView;
@@ -11,6 +9,7 @@ import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.loop.Shape;
 import io.rondo.plan.shuffle.Groups;
+import io.rondo.plan.stage.JoinStrategy;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Layouts.Layout;
 import io.rondo.plan.stage.Operation;
@@ -18,6 +17,7 @@ import io.rondo.plan.stage.Operator;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.table.KeyFilter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,8 +50,8 @@ public final class BatchPipeline implements Closeable {
 
         Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
 
-/** What a planning stage has chosen, by its first operator. */
-JoinStrategy strategy(int planner);
+        /** What a planning stage has chosen, by its first operator. */
+        JoinStrategy strategy(int planner);
     }
 
     /** A mapper, and where its records go. */
@@ -333,33 +333,44 @@ JoinStrategy strategy(int planner);
         }
         Operation.BucketJoin join = joinOf(step);
         boolean onlyKeys = join.join().type().filters() && join.right().id() == shuffle.id();
-        JoinSender sender = new JoinSender(sideOf(step, shuffle), onlyKeys, keyFilter(operator, join, shuffle), host, shuffle, singles.input(operator));
+        JoinSender sender = new JoinSender(
+                sideOf(step, shuffle),
+                onlyKeys,
+                keyFilter(operator, join, shuffle),
+                host,
+                shuffle,
+                singles.input(operator));
         senders.put(shuffle.id(), sender);
         ends.put(operator.id(), sender::finish);
         return sender;
     }
 
     /** The keys of the join's other side, if they filter this one. */
-private Optional<KeyFilter> keyFilter(Operator send, Operation.BucketJoin join, Shuffle shuffle) throws Exception {
-Operation.BucketJoin.Filter filter = join.filter().orElse(null);
-if (filter == null || filter.side().id() == shuffle.id() || singles.strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
-return Optional.empty();
-}
-return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
-KeyFilter.Builder keys = new KeyFilter.Builder(sideOf(send.step(), filter.side()).keys());
-host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
-return keys.build();
-}));
-}
+    private Optional<KeyFilter> keyFilter(Operator send, Operation.BucketJoin join, Shuffle shuffle) throws Exception {
+        Operation.BucketJoin.Filter filter = join.filter().orElse(null);
+        if (filter == null
+                || filter.side().id() == shuffle.id()
+                || singles.strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
+            return Optional.empty();
+        }
+        return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
+            KeyFilter.Builder keys =
+                    new KeyFilter.Builder(sideOf(send.step(), filter.side()).keys());
+            host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
+            return keys.build();
+        }));
+    }
 
-private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
+    private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
         Layouts.Join layout = layouts.join(operator.step(), join.join()).orElse(null);
         if (layout == null) {
             return null;
         }
         long maxBytes = graph.sizes().broadcastLimit() / SHARE_OF_UNMEASURED_TABLE;
         BroadcastSide side = host.shared(
-                operator.id(), BroadcastSide.class, crew -> BroadcastSide.load(layout.right(), join, maxBytes, host, crew));
+                operator.id(),
+                BroadcastSide.class,
+                crew -> BroadcastSide.load(layout.right(), join, maxBytes, host, crew));
         sides.add(side);
         if (side.table().isEmpty()) {
             return null;

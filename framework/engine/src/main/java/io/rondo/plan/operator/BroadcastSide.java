@@ -1,7 +1,5 @@
 package io.rondo.plan.operator;
 
-import io.rondo.plan.table.Crew;
-import java.util.ArrayList;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.batch.Column;
@@ -12,10 +10,10 @@ import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.table.Chunks;
 import io.rondo.plan.table.ColumnBuffer;
+import io.rondo.plan.table.Crew;
 import io.rondo.plan.table.JoinTable;
 import io.rondo.plan.table.Schema;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +26,9 @@ import java.util.Optional;
 record BroadcastSide(Optional<JoinTable> table) {
     private static final int CHUNKS_PER_RANGE = 256;
 
-/** @param maxBytes for a table of sorted records */
-    static BroadcastSide load(Layout layout, Operation.HashJoin join, long maxBytes, BatchHost host, Crew crew) throws Exception {
+    /** @param maxBytes for a table of sorted records */
+    static BroadcastSide load(Layout layout, Operation.HashJoin join, long maxBytes, BatchHost host, Crew crew)
+            throws Exception {
         Optional<ColumnBuffer> all = join.right().inChunks()
                 ? Optional.of(ofChunks(layout, join.right(), host, crew))
                 : ofRecords(layout, join.right(), maxBytes, host);
@@ -59,9 +58,9 @@ record BroadcastSide(Optional<JoinTable> table) {
         return new Schema(List.of(layout.keys(), layout.values()));
     }
 
-    private static Optional<ColumnBuffer> ofRecords(
-            Layout layout, Shuffle shuffle, long maxBytes, BatchHost host) throws Exception {
-Schema schema = schemaOf(layout);
+    private static Optional<ColumnBuffer> ofRecords(Layout layout, Shuffle shuffle, long maxBytes, BatchHost host)
+            throws Exception {
+        Schema schema = schemaOf(layout);
         ColumnBuffer rows = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         long[] bytes = {0};
         Collector collector = new Collector(layout, host, batch -> {

@@ -1,6 +1,5 @@
 package io.rondo.plan.operator;
 
-import io.rondo.plan.table.Crew;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.graph.Action;
@@ -11,6 +10,7 @@ import io.rondo.plan.stage.Layouts.Layout;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.table.Chunks;
 import io.rondo.plan.table.ColumnBuffer;
+import io.rondo.plan.table.Crew;
 import io.rondo.plan.table.JoinTable;
 import io.rondo.plan.table.Scatter;
 import io.rondo.plan.table.Schema;

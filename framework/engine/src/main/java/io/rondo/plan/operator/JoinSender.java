@@ -1,17 +1,17 @@
 package io.rondo.plan.operator;
 
-import io.rondo.plan.table.KeyFilter;
-import java.util.Optional;
 import io.rondo.api.Emitter;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.stage.Layouts.Layout;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.table.ColumnBuffer;
 import io.rondo.plan.table.JoinTable;
+import io.rondo.plan.table.KeyFilter;
 import io.rondo.plan.table.KeyHashes;
 import io.rondo.plan.table.Schema;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
 final class JoinSender implements BatchSink {
@@ -28,17 +28,23 @@ final class JoinSender implements BatchSink {
     private final ChunkEmitter out;
     private final boolean onlyKeys;
     private final Optional<KeyFilter> filter;
-private final long[] hashes = new long[Column.BATCH_ROWS];
-private final int[] kept = new int[Column.BATCH_ROWS];
+    private final long[] hashes = new long[Column.BATCH_ROWS];
+    private final int[] kept = new int[Column.BATCH_ROWS];
     private long offered;
     private long sent;
     private long waiting;
 
     /**
- * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
- * @param filter the keys of the other side, if rows without a partner can stay behind
- */
-    JoinSender(Layout layout, boolean onlyKeys, Optional<KeyFilter> filter, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
+     * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
+     * @param filter the keys of the other side, if rows without a partner can stay behind
+     */
+    JoinSender(
+            Layout layout,
+            boolean onlyKeys,
+            Optional<KeyFilter> filter,
+            BatchHost host,
+            Shuffle shuffle,
+            Emitter<Object, Object> out) {
         this.layout = layout;
         this.schema = new Schema(List.of(layout.keys(), layout.values()));
         this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
@@ -46,7 +52,7 @@ private final int[] kept = new int[Column.BATCH_ROWS];
         this.shuffle = shuffle;
         this.out = new ChunkEmitter(layout.keys(), schema, shuffle, out);
         this.onlyKeys = onlyKeys;
-this.filter = filter;
+        this.filter = filter;
     }
 
     @Override
@@ -54,15 +60,15 @@ this.filter = filter;
         Column[] keys = batch.tableKeys(layout.keys());
         Batch some = onlyKeys ? batch.withRows(kept, withoutRuns(keys, batch.rows(), batch.count())) : batch;
         if (filter.isPresent()) {
-some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));
-}
-offered += batch.count();
-if (some.count() == 0) {
-return;
-}
-int before = buffer.size();
+            some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));
+        }
+        offered += batch.count();
+        if (some.count() == 0) {
+            return;
+        }
+        int before = buffer.size();
         buffer.append(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
-waiting += schema.weigh(buffer.columns(), before, buffer.size());
+        waiting += schema.weigh(buffer.columns(), before, buffer.size());
         if (buffer.size() >= ROWS || waiting >= BYTES) {
             flush();
         }

@@ -24,7 +24,7 @@ public record JobSizes(
         int foldBuffer,
         int mergeWidth,
         boolean batches,
-boolean keyFilters) {
+        boolean keyFilters) {
     /**
      * @param bytes a rough estimate of what the step leaves
      * @param partitions of a shuffle at this step, unless the program gives their number

@@ -1,10 +1,10 @@
 package io.rondo.plan.stage;
 
-import io.rondo.plan.stage.Operation.BucketJoin.Filter;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.Step;
+import io.rondo.plan.stage.Operation.BucketJoin.Filter;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,9 +26,9 @@ import java.util.Set;
  */
 final class JoinCutter {
     /** Estimates are rough, so a left side is taken for the smaller only if the right one is so many times its size. */
-private static final int CLEARLY_LARGER = 2;
+    private static final int CLEARLY_LARGER = 2;
 
-private final GraphDraft graph;
+    private final GraphDraft graph;
     private final JobSizes sizes;
     private final Optional<Layouts> layouts;
     private final Step step;
@@ -49,14 +49,14 @@ private final GraphDraft graph;
         // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
         boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
         if (swap) {
-return choose(join.swapped(), right, left);
-}
-boolean leftFilters = sizes.keyFilters()
-&& sizes.broadcastLimit() > 0
-&& estimate(1) / CLEARLY_LARGER > estimate(0)
-&& isUnsorted(join)
-&& StageDraft.mayWait(right.stages(), left.stages());
-return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
+            return choose(join.swapped(), right, left);
+        }
+        boolean leftFilters = sizes.keyFilters()
+                && sizes.broadcastLimit() > 0
+                && estimate(1) / CLEARLY_LARGER > estimate(0)
+                && isUnsorted(join)
+                && StageDraft.mayWait(right.stages(), left.stages());
+        return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
     }
 
     private long estimate(int side) {
@@ -88,28 +88,29 @@ return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, righ
     }
 
     private PlacedOperator byBuckets(Action.Join join, Shuffle right, PlacedOperator left, Optional<Filter> filter) {
-return byBuckets(join, right, graph.sendInChunks(step, left, partitions), filter);
-}
+        return byBuckets(join, right, graph.sendInChunks(step, left, partitions), filter);
+    }
 
-private PlacedOperator byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
-PlacedOperator received = graph.receive(step, left);
-graph.read(received, right);
-return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
-}
+    private PlacedOperator byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
+        PlacedOperator received = graph.receive(step, left);
+        graph.read(received, right);
+        return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
+    }
 
-private PlacedOperator filteredByLeft(Action.Join join, PlacedOperator left, PlacedOperator right) {
-Shuffle small = graph.sendInChunks(step, left, partitions);
-Filter filter = new Filter(small, measure(small, left, right).operator());
-return byBuckets(join, graph.sendInChunks(step, right, partitions), small, Optional.of(filter));
-}
+    private PlacedOperator filteredByLeft(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        Shuffle small = graph.sendInChunks(step, left, partitions);
+        Filter filter = new Filter(small, measure(small, left, right).operator());
+        return byBuckets(join, graph.sendInChunks(step, right, partitions), small, Optional.of(filter));
+    }
 
-/** Adds the planning stage that measures a side which is sent already. The other side waits for both. */
-private PlacedOperator measure(Shuffle sent, PlacedOperator side, PlacedOperator other) {
-PlacedOperator planner = graph.plan(step, graph.add(step, new Operation.Measure(sent), side), new Operation.ChooseJoin());
-other.await(planner.stages());
-other.await(side.stages());
-return planner;
-}
+    /** Adds the planning stage that measures a side which is sent already. The other side waits for both. */
+    private PlacedOperator measure(Shuffle sent, PlacedOperator side, PlacedOperator other) {
+        PlacedOperator planner =
+                graph.plan(step, graph.add(step, new Operation.Measure(sent), side), new Operation.ChooseJoin());
+        other.await(planner.stages());
+        other.await(side.stages());
+        return planner;
+    }
 
     /**
      * Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of
@@ -141,10 +142,10 @@ return planner;
                 ? graph.sendInChunks(step, right, partitions)
                 : graph.send(step, right, join.right(), partitions);
         PlacedOperator planner = measure(table, right, left);
-PlacedOperator hashed =
-                graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
+        PlacedOperator hashed = graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
         PlacedOperator sent = when(planner, false, left);
-Optional<Filter> filter = join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.operator()));
+        Optional<Filter> filter =
+                join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.operator()));
         PlacedOperator merged =
                 table.inChunks() ? byBuckets(join, table, sent, filter) : merge(join, shuffled(join, sent), right);
         merged.await(planner.stages());

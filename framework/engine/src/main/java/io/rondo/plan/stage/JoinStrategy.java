@@ -7,8 +7,8 @@ public enum JoinStrategy {
     /** The small side goes to every task of the other, which is not shuffled. */
     BROADCAST,
 
-/** Both sides are shuffled, but of the large one only rows whose keys the small one may have. */
-KEY_FILTER;
+    /** Both sides are shuffled, but of the large one only rows whose keys the small one may have. */
+    KEY_FILTER;
 
     public byte[] encode() {
         return new byte[] {(byte) ordinal()};

@@ -32,7 +32,7 @@ public sealed interface Operation {
     record Union() implements Operation {}
 
     /** Passes records on if a planning stage has chosen to broadcast, or has not, and drops them otherwise. */
-record When(int planner, boolean broadcast) implements Operation {}
+    record When(int planner, boolean broadcast) implements Operation {}
 
     /** Joins each record, as the left side, with a table of the whole right side. */
     record HashJoin(Action.Join join, Shuffle right) implements Operation {}
@@ -45,9 +45,9 @@ record When(int planner, boolean broadcast) implements Operation {}
 
     /** Joins the task's partitions of two shuffles that are in chunks, one bucket after the other. */
     record BucketJoin(Action.Join join, Shuffle right, Optional<Filter> filter) implements Operation {
-/** The keys of one side, which filter the other before it is sent, unless a planning stage finds them too many. */
-public record Filter(Shuffle side, int planner) {}
-}
+        /** The keys of one side, which filter the other before it is sent, unless a planning stage finds them too many. */
+        public record Filter(Shuffle side, int planner) {}
+    }
 
     /** Makes each record a pair, for a shuffle that holds the records until a later stage, in their order. */
     record Pack(int partitions) implements Operation {}

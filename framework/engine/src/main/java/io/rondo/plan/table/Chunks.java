@@ -168,22 +168,22 @@ public final class Chunks {
     }
 
     /** Appends a chunk's rows, with as many of their first columns as the schema has. */
-public void decode(ByteView chunk, ColumnBuffer target) {
-decode(chunk, target, target.extend(rowsOf(chunk)));
-}
+    public void decode(ByteView chunk, ColumnBuffer target) {
+        decode(chunk, target, target.extend(rowsOf(chunk)));
+    }
 
-/** The same, into rows that the target has already. */
-public void decode(ByteView chunk, ColumnBuffer target, int at) {
+    /** The same, into rows that the target has already. */
+    public void decode(ByteView chunk, ColumnBuffer target, int at) {
         in.reset(chunk.bytes, chunk.offset, chunk.length);
         int count = in.readLength();
-        
+
         for (int i = 0; i < schema.width(); i++) {
             int form = in.bytes[in.position++];
             if (form == MISSING) {
                 target.fillMissing(i, at, count);
             } else if (Column.holdsNumbers(schema.type(i))) {
                 readNulls(target.nulls(i, form == NULLABLE), at, count, form == NULLABLE);
-unpack(target.column(i, true).numbers, at, count);
+                unpack(target.column(i, true).numbers, at, count);
             } else {
                 readObjects(i, target.column(i, false).objects, at, count);
             }

@@ -18,13 +18,13 @@ public final class ColumnBuffer {
     }
 
     /** A buffer with so many rows, which are still to be filled. */
-public static ColumnBuffer ofSize(int width, int rows) {
-ColumnBuffer buffer = new ColumnBuffer(width, rows);
-buffer.extend(rows);
-return buffer;
-}
+    public static ColumnBuffer ofSize(int width, int rows) {
+        ColumnBuffer buffer = new ColumnBuffer(width, rows);
+        buffer.extend(rows);
+        return buffer;
+    }
 
-/** The columns; their arrays may be replaced when rows are appended. */
+    /** The columns; their arrays may be replaced when rows are appended. */
     public Column[] columns() {
         return columns;
     }
@@ -56,16 +56,16 @@ return buffer;
     }
 
     /** Which numbers of a column are null. Null if none has been so far, unless the array is needed now. */
-synchronized boolean[] nulls(int index, boolean needed) {
-Column column = column(index, true);
-if (needed && column.nulls == null) {
-column.nulls = new boolean[capacity];
-}
-return column.nulls;
-}
+    synchronized boolean[] nulls(int index, boolean needed) {
+        Column column = column(index, true);
+        if (needed && column.nulls == null) {
+            column.nulls = new boolean[capacity];
+        }
+        return column.nulls;
+    }
 
-/** Sets a range of rows that lack a column. */
-synchronized void fillMissing(int index, int from, int count) {
+    /** Sets a range of rows that lack a column. */
+    synchronized void fillMissing(int index, int from, int count) {
         if (columns[index] != null) {
             Arrays.fill(columns[index].numbers, from, from + count, 0);
         }

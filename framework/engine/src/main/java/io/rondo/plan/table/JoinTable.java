@@ -43,12 +43,12 @@ public final class JoinTable {
         this.starts = index.isUnique() || onlyKeys ? null : startsOf(numbers, index.size());
         this.rows = new int[onlyKeys ? 0 : count];
         int[] next = starts == null ? null : starts.clone();
-// The rows of one key stay in their order, so only a table of unique keys is filled by several threads.
-(next == null ? crew : Crew.ALONE).forRanges(rows.length, KeyIndex.ROWS_PER_RANGE, (from, to) -> {
-for (int i = from; i < to; i++) {
-rows[next == null ? numbers[i] : next[numbers[i]]++] = keyed[i];
-}
-});
+        // The rows of one key stay in their order, so only a table of unique keys is filled by several threads.
+        (next == null ? crew : Crew.ALONE).forRanges(rows.length, KeyIndex.ROWS_PER_RANGE, (from, to) -> {
+            for (int i = from; i < to; i++) {
+                rows[next == null ? numbers[i] : next[numbers[i]]++] = keyed[i];
+            }
+        });
     }
 
     private static int[] startsOf(int[] numbers, int keys) {

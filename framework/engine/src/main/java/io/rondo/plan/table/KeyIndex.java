@@ -1,10 +1,10 @@
 package io.rondo.plan.table;
 
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.loop.Shape;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
-import io.rondo.plan.batch.Column;
-import io.rondo.plan.loop.Shape;
 
 /**
  * Gives each different key of a join's table a number. Most rows of the large side have no partner, so both kinds
@@ -12,9 +12,9 @@ import io.rondo.plan.loop.Shape;
  */
 abstract class KeyIndex {
     /** The threads of a crew take so many rows at a time. */
-static final int ROWS_PER_RANGE = 1 << 14;
+    static final int ROWS_PER_RANGE = 1 << 14;
 
-private static final int WORD_SHIFT = 6;
+    private static final int WORD_SHIFT = 6;
 
     /** A bitmap may have two words for each row, and so many more. */
     private static final int FREE_WORDS = 1 << 15;
@@ -23,7 +23,8 @@ private static final int WORD_SHIFT = 6;
      * @param rows lists the rows to index, none of which has a null key
      * @param numbers gets the number of each one's key
      */
-    static KeyIndex of(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, Crew crew) { Dense dense = !shape.isRecord() && shape.width() == 1 ? Dense.of(keys[0], rows, count) : null;
+    static KeyIndex of(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, Crew crew) {
+        Dense dense = !shape.isRecord() && shape.width() == 1 ? Dense.of(keys[0], rows, count) : null;
         if (dense == null) {
             return new Hashed(shape, keys, rows, count, numbers, crew);
         }
@@ -32,10 +33,10 @@ private static final int WORD_SHIFT = 6;
     }
 
     /** The numbers of the keys are below this. */
-abstract int size();
+    abstract int size();
 
-/** Whether no two rows have the same key. */
-abstract boolean isUnique();
+    /** Whether no two rows have the same key. */
+    abstract boolean isUnique();
 
     /**
      * Finds the listed rows whose keys are known.
@@ -60,7 +61,7 @@ abstract boolean isUnique();
         /** The set bits before each word. */
         private final int[] ranks;
 
-private final int count;
+        private final int count;
 
         /** Null unless the column has numbers that lie close together. */
         static Dense of(Column keys, int[] rows, int count) {
@@ -79,7 +80,7 @@ private final int count;
 
         private Dense(long[] keys, int[] rows, int count, long min, int words) {
             this.min = min;
-this.count = count;
+            this.count = count;
             this.bits = new long[words + 1];
             this.ranks = new int[words + 1];
             for (int i = 0; i < count; i++) {
@@ -93,10 +94,13 @@ this.count = count;
 
         @Override
         int size() {
-            return ranks[ranks.length - 1]; }
+            return ranks[ranks.length - 1];
+        }
 
-@Override
-boolean isUnique() { return size() == count; }
+        @Override
+        boolean isUnique() {
+            return size() == count;
+        }
 
         @Override
         int find(Column[] keys, int[] rows, int count, int[] matched, int[] numbers, long[] hashes) {
@@ -137,7 +141,8 @@ boolean isUnique() { return size() == count; }
             return kept;
         }
 
-        void rank(long[] keys, int[] rows, int from, int to, int[] numbers) { for (int i = from; i < to; i++) {
+        void rank(long[] keys, int[] rows, int from, int to, int[] numbers) {
+            for (int i = from; i < to; i++) {
                 long bit = keys[rows[i]] - min;
                 int word = (int) (bit >>> WORD_SHIFT);
                 numbers[i] = ranks[word] + Long.bitCount(bits[word] & ((1L << bit) - 1));

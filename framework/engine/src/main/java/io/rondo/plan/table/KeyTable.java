@@ -45,8 +45,6 @@ final class KeyTable {
         return keys.columns;
     }
 
-    
-
     /** Puts the number of each listed row's key into {@code found}. A new key gets the next number. */
     void add(Column[] batch, int[] rows, int count, int[] found) {
         KeyHashes.hash(shape, batch, rows, count, batchHashes);

@@ -176,11 +176,12 @@ public final class Pipeline implements AutoCloseable {
 
     private boolean isChosen(Operator operator) {
         return !(operator.operation() instanceof Operation.When when)
-                || (strategy(when.planner()) == JoinStrategy.BROADCAST) == when.broadcast(); }
+                || (strategy(when.planner()) == JoinStrategy.BROADCAST) == when.broadcast();
+    }
 
-private JoinStrategy strategy(int planner) {
-return JoinStrategy.decode(host.choice(graph.stageOf(planner)));
-}
+    private JoinStrategy strategy(int planner) {
+        return JoinStrategy.decode(host.choice(graph.stageOf(planner)));
+    }
 
     /** The emitter that gives records to an operator. */
     private Emitter<Object, Object> input(Operator operator) throws Exception {
@@ -339,9 +340,12 @@ return JoinStrategy.decode(host.choice(graph.stageOf(planner)));
 
         @Override
         public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception {
-            return host.partition(shuffle); }
+            return host.partition(shuffle);
+        }
 
-@Override
-public JoinStrategy strategy(int planner) { return Pipeline.this.strategy(planner); }
+        @Override
+        public JoinStrategy strategy(int planner) {
+            return Pipeline.this.strategy(planner);
+        }
     }
 }

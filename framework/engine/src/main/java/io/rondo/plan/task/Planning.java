@@ -13,8 +13,8 @@ final class Planning implements Emitter<Object, Object> {
     /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;
 
-/** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
-private static final int FILTERING_SIDE = 4;
+    /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
+    private static final int FILTERING_SIDE = 4;
 
     private final StageGraph graph;
     private final Operation operation;
@@ -45,12 +45,15 @@ private static final int FILTERING_SIDE = 4;
         long joins = graph.operators().stream()
                 .filter(operator -> operator.operation() instanceof Operation.HashJoin)
                 .count();
-        long limit =
-                Math.min(graph.sizes().broadcastLimit(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins));
+        long limit = Math.min(
+                graph.sizes().broadcastLimit(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins));
         double bytes = samples.stream().mapToDouble(KeyRanges.Sample::weight).sum();
-if (bytes <= limit) {
-return JoinStrategy.BROADCAST;
-}
-return graph.sizes().keyFilters() && bytes / FILTERING_SIDE <= graph.sizes().broadcastLimit() ? JoinStrategy.KEY_FILTER : JoinStrategy.SORT_MERGE;
+        if (bytes <= limit) {
+            return JoinStrategy.BROADCAST;
+        }
+        return graph.sizes().keyFilters()
+                        && bytes / FILTERING_SIDE <= graph.sizes().broadcastLimit()
+                ? JoinStrategy.KEY_FILTER
+                : JoinStrategy.SORT_MERGE;
     }
 }

@@ -3,8 +3,6 @@ package io.rondo.plan.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.plan.table.KeyFilter;
-import io.rondo.plan.table.Chunks;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.ByteView;
@@ -19,6 +17,8 @@ import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Layouts.Layout;
 import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.table.Chunks;
+import io.rondo.plan.table.KeyFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -186,7 +185,8 @@ class TablesTest {
         Function2<Object, Object, Object> function = TablesTest::result;
         Action.Join join = new Action.Join(type, null, null, null, null, function, false);
         List<Row> results = new ArrayList<>();
-        sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout))).giveTo(new BucketJoin(
+        sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)))
+                .giveTo(new BucketJoin(
                         join,
                         new Layouts.Join(layout, layout, layout),
                         maxBytes,
@@ -197,26 +197,26 @@ class TablesTest {
     }
 
     @Test
-void theKeysOfOneSideLetFewOtherRowsPass() throws Exception {
-    for (Keys keys : List.of(KEYS.get(0), KEYS.get(1), KEYS.get(3), KEYS.get(4))) {
-        Layout layout = keys.withValues(Long.class);
-        List<Row> all = new ArrayList<>();
-        for (int n = 0; n < 6000; n++) {
-            all.add(new Row(keys.of.apply(n), 0L));
+    void theKeysOfOneSideLetFewOtherRowsPass() throws Exception {
+        for (Keys keys : List.of(KEYS.get(0), KEYS.get(1), KEYS.get(3), KEYS.get(4))) {
+            Layout layout = keys.withValues(Long.class);
+            List<Row> all = new ArrayList<>();
+            for (int n = 0; n < 6000; n++) {
+                all.add(new Row(keys.of.apply(n), 0L));
+            }
+            Sent passed = sent(all, layout, Optional.of(keysOf(all.subList(0, 600), layout)));
+            int rows = passed.chunks().stream().mapToInt(Chunks::rowsOf).sum();
+            assertTrue(rows >= 600 && rows < 700, rows + " rows of " + keys.type);
         }
-        Sent passed = sent(all, layout, Optional.of(keysOf(all.subList(0, 600), layout)));
-        int rows = passed.chunks().stream().mapToInt(Chunks::rowsOf).sum();
-        assertTrue(rows >= 600 && rows < 700, rows + " rows of " + keys.type);
     }
-}
 
-private KeyFilter keysOf(List<Row> rows, Layout layout) throws Exception {
-    KeyFilter.Builder filter = new KeyFilter.Builder(layout.keys());
-    sent(rows, layout, Optional.empty()).chunks().forEach(filter::add);
-    return filter.build();
-}
+    private KeyFilter keysOf(List<Row> rows, Layout layout) throws Exception {
+        KeyFilter.Builder filter = new KeyFilter.Builder(layout.keys());
+        sent(rows, layout, Optional.empty()).chunks().forEach(filter::add);
+        return filter.build();
+    }
 
-/** From several tasks, so that a bucket has several chunks. */
+    /** From several tasks, so that a bucket has several chunks. */
     private Sent sent(List<Row> rows, Layout layout, Optional<KeyFilter> filter) throws Exception {
         Sent sent = new Sent();
         for (int from = 0; from < rows.size(); from += 300) {
@@ -238,9 +238,11 @@ private KeyFilter keysOf(List<Row> rows, Layout layout) throws Exception {
             buckets.computeIfAbsent((Integer) key, k -> new ArrayList<>()).add(new ByteView(((ByteView) chunk).copy()));
         }
 
-        List<ByteView> chunks() { return buckets.values().stream().flatMap(List::stream).toList(); }
+        List<ByteView> chunks() {
+            return buckets.values().stream().flatMap(List::stream).toList();
+        }
 
-void giveTo(ChunkReceiver receiver) throws Exception {
+        void giveTo(ChunkReceiver receiver) throws Exception {
             try (receiver) {
                 buckets.forEach((number, chunks) -> chunks.forEach(chunk -> receiver.emit(number, chunk)));
                 receiver.finish();

@@ -38,7 +38,8 @@ class StageGraphTest {
             sizes.add(new JobSizes.StepSize(bytes, 3, List.of()));
         }
         return StageGraph.of(
-                plan, new JobSizes(Collections.nCopies(plan.inputs().size(), 2), sizes, 100, 1 << 20, 16, false, false));
+                plan,
+                new JobSizes(Collections.nCopies(plan.inputs().size(), 2), sizes, 100, 1 << 20, 16, false, false));
     }
 
     /** Each stage with those that it reads and those that it awaits. */

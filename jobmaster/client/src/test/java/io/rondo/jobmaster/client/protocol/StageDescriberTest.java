@@ -42,7 +42,9 @@ class StageDescriberTest {
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
                 100,
                 1 << 20,
-                16, false, false);
+                16,
+                false,
+                false);
         return new StageNumbers(StageGraph.of(plan, sizes)).specs();
     }
 
