@@ -115,8 +115,11 @@ class RowBatchesTest {
     }
 
     @Test
-    void csvParsesOnlyTheRowsThatAreAskedFor() throws IOException {
-        assertEquals(List.of(1L, 3L), ids(MemoryFile.text("id,text\n1,a\nx,b\n3,c\n"), NOTES, row -> row != 1));
+    void aBadValueOfCsvIsNoticedInARowThatIsNotAskedFor() {
+        var file = MemoryFile.text("id,text\n1,a\nx,b\n3,c\n");
+        String message = assertThrows(IOException.class, () -> ids(file, NOTES, row -> row != 1))
+                .getMessage();
+        assertTrue(message.contains("at line 3") && message.contains("in column id"), message);
     }
 
     @ParameterizedTest

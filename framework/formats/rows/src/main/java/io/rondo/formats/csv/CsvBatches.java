@@ -79,6 +79,11 @@ final class CsvBatches implements SliceBatches {
     }
 
     @Override
+    public boolean parsesText() {
+        return true;
+    }
+
+    @Override
     public boolean mayBeBad(int field) {
         return dialect.header().position(field) >= 0
                 && dialect.header().type(field).kind() != ScalarType.Kind.STRING;

@@ -18,7 +18,7 @@ import java.util.BitSet;
  * Offers the batches of a format to the engine, as they are or record by record, and reports failures as
  * {@link WatchedFile} tells them apart. A file of no bytes has no rows.
  *
- * <p>A column is decoded when it is asked for, and its first bad row fails. But where bad rows are set aside, each
+ * <p>A column is decoded when it is asked for, or at once if it is parsed from text, and its first bad row fails. But where bad rows are set aside, each
  * batch is checked whole before it is offered, so that the rejects do not depend on what the steps ask for.
  */
 final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader {
@@ -126,7 +126,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         }
         watched.throwStorageFailure();
         if (count >= 0) {
-            count = rejects == null ? endAt(problems.takeFirst(), rows, count) : sift(rows, count);
+            count = rejects == null ? endAtFirstBad(rows, count) : sift(rows, count);
             rowsRead += count;
         }
         listed = rows;
@@ -149,6 +149,18 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         opened().reportTo(problems);
         begun = true;
         batches.select(selected);
+    }
+
+    private int endAtFirstBad(int[] rows, int count) {
+        int left = endAt(problems.takeFirst(), rows, count);
+        checked.clear();
+        for (int field = 0; field < primitive.length && left > 0 && batches.parsesText(); field++) {
+            if (selected.get(field) && batches.mayBeBad(field)) {
+                left = endAt(firstBad(field, rows, left), rows, left);
+                checked.set(field);
+            }
+        }
+        return left;
     }
 
     /** Ends the batch before a bad row, if there is one, and returns the number of rows that are left. */

@@ -25,6 +25,14 @@ public interface SliceBatches extends Closeable {
         return true;
     }
 
+    /**
+     * Whether {@link #decode} parses text that people have typed. A selected field is then checked in every row, so that a
+     * typing error does not hide behind a filter.
+     */
+    default boolean parsesText() {
+        return false;
+    }
+
     /** As in {@link io.rondo.plan.format.GuessingReader}. */
     default long guessedRows() {
         return 0;
