@@ -177,10 +177,11 @@ class BatchesTest {
 
     @Test
     void theSmallSideOfAJoinFiltersTheLargeOneBeforeItsShuffle(MiniCluster cluster) throws Exception {
-        for (String kind : List.of("few find many", "many find few")) {
-            // Five rows are too many for this broadcast, and few enough for a filter.
+        // A left side filters if its estimate is small enough. Five rows on the right are too many for a broadcast of 100 bytes.
+for (var limit : Map.of("few find many", 2000, "many find few", 100).entrySet()) {
+String kind = limit.getKey();
             Map<String, Long> counters = cluster.run(
-                            job(kind).setting("rondo.broadcast-limit", 100).overwriting())
+                            job(kind).setting("rondo.broadcast-limit", limit.getValue()).overwriting())
                     .counters();
 
             assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));

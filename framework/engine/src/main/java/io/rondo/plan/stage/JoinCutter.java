@@ -51,11 +51,10 @@ final class JoinCutter {
         if (swap) {
             return choose(join.swapped(), right, left);
         }
-        boolean leftFilters = sizes.keyFilters()
-                && sizes.broadcastLimit() > 0
-                && estimate(1) / CLEARLY_LARGER > estimate(0)
-                && isUnsorted(join)
-                && StageDraft.mayWait(right.stages(), left.stages());
+        boolean leftFilters = sizes.mayFilter(estimate(0))
+&& estimate(1) / CLEARLY_LARGER > estimate(0)
+                && !(lookups.isEmpty() && canMergeInto(left, right, join.left()))
+&& isUnsorted(join) && StageDraft.mayWait(right.stages(), left.stages());
         return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
     }
 

@@ -13,8 +13,7 @@ final class Planning implements Emitter<Object, Object> {
     /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;
 
-    /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
-    private static final int FILTERING_SIDE = 4;
+    
 
     private final StageGraph graph;
     private final Operation operation;
@@ -51,8 +50,7 @@ final class Planning implements Emitter<Object, Object> {
         if (bytes <= limit) {
             return JoinStrategy.BROADCAST;
         }
-        return graph.sizes().keyFilters()
-                        && bytes / FILTERING_SIDE <= graph.sizes().broadcastLimit()
+        return graph.sizes().mayFilter((long) bytes)
                 ? JoinStrategy.KEY_FILTER
                 : JoinStrategy.SORT_MERGE;
     }
