@@ -49,6 +49,13 @@ class JsonTest {
     }
 
     @Test
+    void aDirectoryMayGiveTheOnlyComponentAsNull() throws IOException {
+        record Place(String country) {}
+        var file = new MemoryFile("country=__HIVE_DEFAULT_PARTITION__/a.json", MemoryFile.text("{\"id\":1}\n").bytes);
+        assertEquals(List.of(new Place(null)), file.rows(Json.rows("in", Place.class)));
+    }
+
+    @Test
     void utf16IsRead() throws IOException {
         String kind = "ë😀".repeat(6000);
         String text = "{\"kind\":\"" + kind + "\"}\r\n";

@@ -35,15 +35,7 @@ final class MemberSearch {
     MemberSearch(RowType<?> type, List<String> members) {
         this.type = type;
         this.members = members;
-        matched = IntStream.range(0, type.fields().size()).allMatch(this::comesFromDirectory);
-    }
-
-    private boolean comesFromDirectory(int field) {
-        try {
-            return type.absent(field) != null;
-        } catch (BadValue e) {
-            return false;
-        }
+        matched = IntStream.range(0, type.fields().size()).allMatch(type::hasDefault);
     }
 
     /** Whether the file's first object settles it, as it nearly always does. */
