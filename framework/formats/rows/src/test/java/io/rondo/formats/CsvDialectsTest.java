@@ -61,7 +61,9 @@ class CsvDialectsTest {
                 "id,name\r1,Malmö\r2,\"Évora\"\r",
                 "id,name\r\r\n1,Malmö\r\r\n2,Évora\r\r\n",
                 "'id','name'\n'1','Malmö'\n2,Évora\n",
-                "id,name\n1,'Malmö'\n2,'Évora'\n")) {
+                "id,name\n'1','Malmö'\n'2','Évora'\n",
+                "id,name,'in full'\n1,'Malmö',\n2,'Évora',\n",
+                "id,name,note\n1,'Malmö','a,b'\n2,'Évora',\n")) {
             assertRead(TWO, MemoryFile.text(text), TOWNS);
         }
     }
@@ -74,6 +76,10 @@ class CsvDialectsTest {
                 MemoryFile.text("fig;2,5\nelm;3\n"),
                 prices);
         assertRefused(MemoryFile.text("fig;2,5\n"), prices, "semicolons and decimal commas", "withDelimiter");
+        assertRead(
+                List.of(new Price("fig;2", new BigDecimal("5"))),
+                MemoryFile.text("fig;2,5\n"),
+                configured(prices, "delimiter=,"));
         assertRead(List.of(new Price("a;b", new BigDecimal("3"))), MemoryFile.text("a;b,3\n"), prices);
         assertRead(List.of(new Price("fig", new BigDecimal("3"))), MemoryFile.text("fig , 3\n"), prices);
         assertRead(
@@ -107,6 +113,52 @@ class CsvDialectsTest {
         List<Pair> tricky = List.of(new Pair("left", "right"), new Pair("'a'", "x"));
         for (List<Pair> rows : List.of(tricky, List.of(tricky.get(1), tricky.get(1)))) {
             assertRead(rows, MemoryFile.of(Csv.rows("out"), Pair.class, rows), pairs);
+        }
+    }
+
+    @Test
+    void namesThatAreValuesDoNotMakeARowAHeader() throws IOException {
+        record Numbers(@Column("0") int a, @Column("1") int b) {}
+        record Texts(@Column("0") String a, @Column("1") String b) {}
+        List<Numbers> rows = List.of(new Numbers(0, 1));
+        assertRead(rows, MemoryFile.text("0,1\n0,1\n"), Csv.rows("in", Numbers.class));
+        MemoryFile written = MemoryFile.of(Csv.rows("out"), Numbers.class, rows);
+        assertRead(rows, written, Csv.rows("in", Numbers.class));
+        assertRead(List.of(new Texts("0", "1")), written, Csv.rows("in", Texts.class));
+    }
+
+    @Test
+    void apostrophesAreTextInAFileThatFitsTheStandard() throws IOException {
+        List<Town> rows = new ArrayList<>(
+                IntStream.range(0, 101).mapToObj(id -> new Town(id, "'a'")).toList());
+        rows.addAll(List.of(new Town(101, ""), new Town(102, "x,y")));
+        MemoryFile written = MemoryFile.of(Csv.rows("out"), Town.class, rows);
+        assertTrue(new String(written.bytes, UTF_8).startsWith("id,name\n0,'a'\n1,'a'\n"));
+        assertEquals(rows, written.rows(TOWNS));
+    }
+
+    @Test
+    void aRowWhoseCellsAreNamesDoesNotDisplaceTheHeader() throws IOException {
+        record Name(String name) {}
+        var names = Csv.rows("in", Name.class);
+        assertRead(
+                List.of(new Name("Bob"), new Name("Name"), new Name("Al")),
+                MemoryFile.text("#,name\n1,Bob\n2,Name\n3,Al\n"),
+                names);
+        assertRead(List.of(new Name("name")), MemoryFile.text("#,name\n1,name\n"), names);
+        assertRead(List.of(new Name("Al")), MemoryFile.text("# Columns: id, name\nid,name\n1,Al\n"), names);
+        record Lax(String name, @Column(optional = true) String city) {}
+        assertRead(
+                List.of(new Lax("city", null)), MemoryFile.text("kind,name\nname,city\n"), Csv.rows("in", Lax.class));
+        assertRead(
+                List.of(new Lax("NL", null), new Lax("NL", null)),
+                new MemoryFile("name=NL/a.csv", "id,kind\n1,city\n2,b\n".getBytes(UTF_8)),
+                Csv.rows("in", Lax.class));
+        for (String text : List.of("id,kind\n1,name\n2,b\n", "kind\nname\nb\n")) {
+            assertRead(
+                    List.of(new Name("NL"), new Name("NL")),
+                    new MemoryFile("name=NL/a.csv", text.getBytes(UTF_8)),
+                    names);
         }
     }
 

@@ -136,7 +136,7 @@ final class CsvLines implements RowEncoding.RowByRow {
                 return;
             }
         }
-        if (quotesNumbers || decimalComma[field]) {
+        if (quotesAll || quotesNumbers || decimalComma[field]) {
             endValue(start, field, true);
         }
     }
@@ -176,8 +176,8 @@ final class CsvLines implements RowEncoding.RowByRow {
     }
 
     /**
-     * Quotes also keep a text from being read as null, as padded, as a comment or as standing in single quotes, and
-     * its start as a byte order mark or as a binary file's.
+     * Quotes also keep a text from being read as null, as padded or as a comment, and its start as a byte order mark
+     * or as a binary file's.
      */
     private boolean needsQuotes(int start, int field) {
         byte[] bytes = lines.bytes;
@@ -193,10 +193,7 @@ final class CsvLines implements RowEncoding.RowByRow {
             return true;
         }
         byte first = bytes[start];
-        return (first == '\'' && bytes[end - 1] == '\'' && end - start > 1)
-                || (first < 0
-                        && end - start >= CsvHead.BYTE_ORDER_MARK.length
-                        && CsvHead.afterMark(bytes, start) > start)
+        return (first < 0 && end - start >= CsvHead.BYTE_ORDER_MARK.length && CsvHead.afterMark(bytes, start) > start)
                 || (field == 0 && (first == 0 || first == syntax.comment()))
                 || (syntax.trims() && (first == ' ' || bytes[end - 1] == ' '));
     }

@@ -169,8 +169,12 @@ final class DialectSearch {
         return false;
     }
 
-    /** Whether all values of some column stand in single quotes, and they are more than one. */
+    /**
+     * Whether all values of some column stand in single quotes, and they are more than one. In a column of text, that
+     * counts only if the header or the shape of the rows agrees: RFC 4180 allows apostrophes around a text.
+     */
     private boolean hasQuotedColumn(List<Row> single) {
+        boolean textCounts = misfits(single) < misfits(rows) || hasQuotedName();
         for (int column = 0; column < header.namedWidth(); column++) {
             int values = 0;
             int quoted = 0;
@@ -179,7 +183,20 @@ final class DialectSearch {
                 values += raw.isBlank() ? 0 : 1;
                 quoted += isIn('\'', raw) ? 1 : 0;
             }
-            if (quoted == values && quoted > 1 && 2 * misfits(single) < single.size()) {
+            if (quoted == values
+                    && quoted > 1
+                    && (textCounts || header.isTyped(column))
+                    && 2 * misfits(single) < single.size()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A name that the record has with its apostrophes is not quoted. */
+    private boolean hasQuotedName() {
+        for (int column = 0; column < header.width(); column++) {
+            if (!header.isRead(column) && isIn('\'', header.names().get(column))) {
                 return true;
             }
         }

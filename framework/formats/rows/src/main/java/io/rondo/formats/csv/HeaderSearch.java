@@ -40,8 +40,24 @@ final class HeaderSearch {
             return table.names().beginsWith('#');
         }
 
+        /** Whether this line is what a comment above it has announced. */
+        boolean repeats(Candidate comment) {
+            List<String> names = table.names().values();
+            List<String> announced = comment.table.names().values();
+            boolean same = comment.isComment()
+                    && names.size() == announced.size()
+                    && !names.get(0).isBlank()
+                    && announced.get(0).strip().endsWith(names.get(0).strip());
+            for (int i = 1; same && i < names.size(); i++) {
+                same = names.get(i).strip().equals(announced.get(i).strip());
+            }
+            return same;
+        }
+
         boolean beats(Candidate other) {
-            if (matches() != other.matches()) {
+            if (other.fits && table.names().start() > other.table.names().start() && !repeats(other)) {
+                return false; // it is a row of the other's table, whose cells happen to be names
+            } else if (matches() != other.matches()) {
                 return matches() > other.matches();
             }
             return (other.isComment() && !isComment())
@@ -69,7 +85,7 @@ final class HeaderSearch {
             return found;
         } else if (closest == null) { // no line is left
             return new CsvTable(syntaxes.get(0), CsvHeader.implied(type, true), null, head.start());
-        } else if (closestMatches == 0 && hasDefaults()) { // the record asks for directories' columns alone
+        } else if (closestMatches == 0 && defaults() > 0) { // the record asks for directories' columns alone
             Row first = head.row(syntaxes.get(0), head.start());
             return new CsvTable(syntaxes.get(0), header(first), first, first.next());
         }
@@ -78,7 +94,7 @@ final class HeaderSearch {
 
     private CsvTable search() throws IOException {
         Candidate best = null;
-        int left = options.gives(CsvOption.SKIP) ? 1 : MAX_LINES;
+        int left = options.gives(CsvOption.SKIP) || directoriesSuffice() ? 1 : MAX_LINES;
         for (int at = head.start();
                 left > 0 && at - head.start() < CsvText.WINDOW && head.hasLine(at);
                 at = head.nextLine(at)) {
@@ -106,6 +122,19 @@ final class HeaderSearch {
             }
         }
         return best == null ? null : best.table();
+    }
+
+    /**
+     * Whether the first line is a header even if it names none of the record's columns. Where the record has optional
+     * ones, a single cell is more likely a title above them.
+     */
+    private boolean directoriesSuffice() throws IOException {
+        if (defaults() == 0 || !head.hasLine(head.start())) {
+            return false;
+        }
+        Row first = head.row(syntaxes.get(0), head.start());
+        Candidate found = asHeader(syntaxes.get(0), first);
+        return found != null && found.fits() && (defaults() == type.fields().size() || first.filledFields() > 1);
     }
 
     private boolean isBlankOrComment(String line) {
@@ -162,7 +191,12 @@ final class HeaderSearch {
             closest = row;
             closestMatches = matches;
         }
-        if (matches == 0 || row.fault() != null) {
+        return matches == 0 ? null : asHeader(syntax, row);
+    }
+
+    /** Returns null if the record cannot be read with these names. */
+    private Candidate asHeader(CsvSyntax syntax, Row row) throws IOException {
+        if (row.fault() != null) {
             return null;
         }
         CsvHeader header;
@@ -215,13 +249,13 @@ final class HeaderSearch {
                 + CsvOption.advice("withSkippedLines(" + lines + ")", "skip=" + lines));
     }
 
-    private boolean hasDefaults() {
+    /** The number of fields that directories give. */
+    private int defaults() {
+        int defaults = 0;
         for (int field = 0; field < type.fields().size(); field++) {
-            if (type.hasDefault(field)) {
-                return true;
-            }
+            defaults += type.hasDefault(field) ? 1 : 0;
         }
-        return false;
+        return defaults;
     }
 
     private CsvHeader header(Row row) {
