@@ -6,14 +6,12 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.time.Clock;
 import io.rondo.cli.source.ProgramPacker;
-import io.rondo.client.engine.LocalDirectory;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.PathResolution;
-import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.worker.run.Recovered;
 import io.rondo.worker.run.Recovery;
@@ -21,14 +19,10 @@ import io.rondo.worker.run.RunRecord;
 import io.rondo.worker.run.RunSites;
 import io.rondo.worker.run.Sinks;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -90,8 +84,8 @@ final class RecoverCommand extends Command {
             List<Path> jars = line.hasOption(PROGRAM) ? jars(line, packer) : List.of();
             List<Recovered> all = recovery.at(
                     uri,
-                    run -> jars.isEmpty()
-                            ? recordedSinks(run)
+                    (run, own) -> jars.isEmpty()
+                            ? recordedSinks(run, own)
                             : Sinks.load(jars, run.program().programClass(), words.subList(1, words.size())));
             return print(Printout.checked(
                     all.stream().allMatch(recovered -> recovered.leftovers().isEmpty()),
@@ -116,37 +110,21 @@ final class RecoverCommand extends Command {
     }
 
     /** A record names code to run, so it is followed only if this user has written it. */
-    private static Sinks recordedSinks(RunRecord run) {
+    private static Sinks recordedSinks(RunRecord run, boolean own) {
         List<Path> jars = Sinks.jarsOf(run.program());
         String obstacle;
         if (run.argumentsWithheld()) {
             obstacle = "its arguments are not recorded, since they may hold a password";
-        } else if (!run.place().startsWith("file:") || !isOwn(LocalStorage.path(run.place()))) {
+        } else if (!run.place().startsWith("file:") || !own) {
             obstacle = "its record may be another user's";
-        } else if (!jars.stream().allMatch(Files::exists)) {
-            obstacle = "its jars are gone";
+        } else if (!Sinks.hasSameJars(run.program())) {
+            obstacle = "its jars are gone or have changed";
         } else {
             return Sinks.load(jars, run.program().programClass(), run.program().arguments());
         }
         throw RondoException.user(
                 "program-missing",
                 obstacle + ": submit the job again, or use bin/rondo recover --program JAR --libjars JARS PATH ARGS");
-    }
-
-    /** The owner of a new directory is this user, also in a container that has no name for it. */
-    private static boolean isOwn(Path place) {
-        try (LocalDirectory own = LocalDirectory.make();
-                Stream<Path> files = Files.walk(place)) {
-            UserPrincipal user = Files.getOwner(own.path());
-            for (Path file : files.toList()) {
-                if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(user)) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static JsonObject document(Recovered recovered) {

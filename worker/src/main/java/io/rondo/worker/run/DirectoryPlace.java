@@ -59,10 +59,21 @@ final class DirectoryPlace implements RunPlace {
                 place.hold = Optional.of(Heartbeat.begin(storage, place.uri, clock));
             }
             if (place.hold.isPresent()) {
+                place.makePrivate();
                 return place;
             }
         }
         throw new IOException("no directory " + output.hiddenPrefix() + RUN + "… can be locked");
+    }
+
+    /** The record may hold a secret, and whoever can write here decides what a recovery deletes and runs. */
+    private void makePrivate() throws IOException {
+        try {
+            storage.makePrivate(uri);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     private Optional<? extends Hold> lock() throws IOException {
@@ -118,6 +129,10 @@ final class DirectoryPlace implements RunPlace {
 
     private String nameOf(String other) {
         return storage.name(new Entry(other, true, 0, ""));
+    }
+
+    boolean isOwn() throws IOException {
+        return storage.isOwn(uri);
     }
 
     boolean exists() throws IOException {

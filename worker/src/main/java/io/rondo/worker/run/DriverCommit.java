@@ -73,6 +73,9 @@ public final class DriverCommit implements AutoCloseable {
                 outputs.publish(prepared, run.log());
             }
         } catch (IOException | RondoException | ConnectorFailure e) {
+            if (run.isTakenOver()) {
+                throw run.takenOver();
+            }
             throw new RondoException(
                     ErrorKind.RESOURCE,
                     "publication-failed",
@@ -103,7 +106,7 @@ public final class DriverCommit implements AutoCloseable {
                 LOG.warn("Something was left behind, for the next run to remove: {}", String.join("; ", failures));
             }
         } finally {
-            run.end(cleaned);
+            run.end(cleaned, settled.filter(Decision::commit).isPresent());
             sinks.ifPresent(Sinks::close);
         }
     }

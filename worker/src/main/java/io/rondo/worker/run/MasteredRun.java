@@ -25,6 +25,7 @@ final class MasteredRun {
     /** The call that has given each receipt. The master journals only that of the latest. */
     private final Map<Integer, Long> calls = new HashMap<>();
 
+    private final BitSet reservedSinks = new BitSet();
     private final BitSet cleaned = new BitSet();
     private Phase phase = Phase.NEW;
     private boolean takenOver;
@@ -47,7 +48,9 @@ final class MasteredRun {
         Report done = new Report.OutputDone(step.attempt(), "");
         return switch (step.action()) {
             case RESERVE ->
-                reserveDirectories(step) && outputs.get(step.output()).isSink() ? steps.take(step) : done;
+                reserveDirectories(step) && outputs.get(step.output()).isSink()
+                        ? noteReserved(step, steps.take(step))
+                        : done;
             case PREPARE -> keepReceipt(step, steps.take(step));
             case PUBLISH -> commit(steps) ? steps.take(step) : done;
             case CLEAN -> clean(step, steps);
@@ -61,6 +64,13 @@ final class MasteredRun {
             phase = Phase.RESERVED;
         }
         return phase == Phase.RESERVED;
+    }
+
+    private synchronized Report noteReserved(RunOutput step, Report report) {
+        if (report instanceof Report.OutputDone) {
+            reservedSinks.set(step.output());
+        }
+        return report;
     }
 
     private synchronized Report keepReceipt(RunOutput step, Report report) {
@@ -116,17 +126,17 @@ final class MasteredRun {
     }
 
     /**
-     * The master has ended the job. It does not clean a sink that it has never called, and leaves one with a note that
-     * keeps refusing; so only directories keep the log. Idempotent.
+     * The master has ended the job. It gives up on a sink that refuses to be cleaned, which may hold a prepared
+     * transaction, so the log stays for that. A sink that was never reserved holds no rows. Idempotent.
      */
     synchronized void end() {
         if (!ended) {
             ended = true;
             boolean all = phase != Phase.COMMITTED;
             for (int i = 0; i < outputs.size(); i++) {
-                all &= cleaned.get(i) || !RunRecord.isDirectory(outputs.get(i));
+                all &= cleaned.get(i) || !(RunRecord.isDirectory(outputs.get(i)) || reservedSinks.get(i));
             }
-            run.end(all);
+            run.end(all, phase == Phase.PUBLISHED);
         }
     }
 }

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds dead runs, and finishes or undoes them. It takes a run's hold, proposes ABORT, and then takes the steps that the
  * decision calls for. Each can be repeated, and the log goes last, so a recovery may die anywhere too. For one use.
+ *
+ * <p>A record says what to delete, so that of another user is not even read, unless somebody names its very place.
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -33,6 +35,16 @@ public final class Recovery {
     private final Consumer<Recovered> listener;
     private final Map<String, DirectoryPlace> found = new LinkedHashMap<>();
     private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
+    /** The places in the way that belong to other users. */
+    private final List<DirectoryPlace> foreign = new ArrayList<>();
+    /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
+    private final Map<DirectoryPlace, Recovered> unreported = new LinkedHashMap<>();
+
+    /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
+    public interface Programs {
+        /** @param own whether the place in which the record was found belongs to this user */
+        Sinks of(RunRecord run, boolean own);
+    }
 
     /** @param listener hears of each run at once, since the recovery of a later one may throw */
     public Recovery(RunSites sites, Consumer<Recovered> listener) {
@@ -43,6 +55,8 @@ public final class Recovery {
     /**
      * Recovers the runs that are in the way of a job: those of its directories, and those nearby whose sinks it has. The
      * latter may hold locks in a database, though the job writes to another directory each day.
+     *
+     * @return those that had committed, and whose success nobody has reported
      */
     List<Recovered> before(List<String> directories, Sinks sinks) {
         List<RunRecord.SinkGroup> groups = List.copyOf(sinks.groups().values());
@@ -58,23 +72,51 @@ public final class Recovery {
         }
         if (!groups.isEmpty()) {
             try {
-                findIn(sites.runDirectory(), related);
+                boolean shared = sites.sharesRunDirectory();
+                findIn(sites.runDirectory(), related, place -> !shared);
             } catch (IOException e) {
                 LOG.debug("the directory of runs cannot be searched: {}", e.toString());
             }
         }
-        return recoverAll(run -> sinks);
+        refuseForeign();
+        recoverAll((run, own) -> sinks);
+        return List.copyOf(unreported.values());
     }
 
-    /**
-     * Recovers the runs of an output, and those that have their places in it.
-     *
-     * @param programs gives the sinks of a run, or throws why it cannot; they are closed after use
-     */
-    public List<Recovered> at(String uri, Function<RunRecord, Sinks> programs) throws IOException {
-        findOf(uri, place -> false);
-        findIn(uri, place -> true);
-        List<Recovered> all = recoverAll(programs);
+    /** Ends the memory of the finished runs, so that the same job is a new one from now on. */
+    void forgetFinished() {
+        unreported.forEach((place, recovered) -> {
+            try (place) {
+                RunLog log = new RunLog(place);
+                if (recovered.leftovers().isEmpty() && place.takeOver()) {
+                    FaultPoint.RUN_ENDING.reached();
+                    log.remove();
+                } else if (!log.isRemoved()) {
+                    log.markReported();
+                }
+            } catch (IOException e) {
+                LOG.warn("{} cannot be removed: {}", place.uri(), e.toString());
+            }
+        });
+        unreported.clear();
+    }
+
+    /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */
+    public List<Recovered> at(String uri, Programs programs) throws IOException {
+        Optional<DirectoryPlace> named = sites.at(uri.replaceFirst("/$", ""));
+        if (named.isPresent() && named.get().exists()) {
+            found.put(named.get().id(), named.get());
+        } else {
+            findOf(uri, place -> false);
+            findIn(uri, place -> true, place -> true);
+        }
+        List<Recovered> all;
+        try {
+            all = recoverAll(programs);
+        } finally {
+            forgetFinished();
+        }
+        refuseForeign();
         ForeignOutput.Owner holder = holders.get(uri);
         if (holder != null && sites.namedBy(holder).isEmpty()) {
             throw RondoException.user(
@@ -91,18 +133,44 @@ public final class Recovery {
         Optional<ForeignOutput.Owner> holder = output.holder();
         holder.ifPresent(owner -> holders.put(uri, owner));
         Optional<DirectoryPlace> named = holder.flatMap(sites::namedBy);
-        if (named.isPresent() && named.get().exists()) {
-            found.putIfAbsent(named.get().id(), named.get());
+        if (named.isPresent()) {
+            consider(named.get(), place -> true, place -> true);
         }
         // No reservation names a run that died before its first one, or after its last one.
-        findIn(uri.substring(0, uri.lastIndexOf('/') + 1), related.or(place -> place.isOf(output)));
+        Predicate<DirectoryPlace> ofOutput = place -> place.isOf(output);
+        findIn(uri.substring(0, uri.lastIndexOf('/') + 1), ofOutput.or(related), ofOutput);
     }
 
-    private void findIn(String directory, Predicate<DirectoryPlace> wanted) throws IOException {
+    private void findIn(String directory, Predicate<DirectoryPlace> wanted, Predicate<DirectoryPlace> inTheWay)
+            throws IOException {
         for (DirectoryPlace place : sites.in(directory)) {
+            consider(place, wanted, inTheWay);
+        }
+    }
+
+    /**
+     * @param wanted asked about a place of this user
+     * @param inTheWay asked about that of another, and must go by its name alone
+     */
+    private void consider(DirectoryPlace place, Predicate<DirectoryPlace> wanted, Predicate<DirectoryPlace> inTheWay)
+            throws IOException {
+        if (place.isOwn()) {
             if (wanted.test(place)) {
                 found.putIfAbsent(place.id(), place);
             }
+        } else if (inTheWay.test(place) && place.exists()) {
+            foreign.add(place);
+        }
+    }
+
+    private void refuseForeign() {
+        if (!foreign.isEmpty()) {
+            String place = readable(foreign.get(0).uri());
+            throw RondoException.user(
+                    "output-reserved",
+                    "The run " + place + " belongs to another user. If it is alive, wait for its end. If it is dead and"
+                            + " you trust it, run bin/rondo recover " + ShellWords.path(place)
+                            + " as that user or as root.");
         }
     }
 
@@ -119,7 +187,7 @@ public final class Recovery {
         }
     }
 
-    private List<Recovered> recoverAll(Function<RunRecord, Sinks> programs) {
+    private List<Recovered> recoverAll(Programs programs) {
         List<Recovered> all = new ArrayList<>();
         for (DirectoryPlace place : found.values()) {
             try (place) {
@@ -140,7 +208,7 @@ public final class Recovery {
         return all;
     }
 
-    private Optional<Recovered> recover(RunPlace place, Function<RunRecord, Sinks> programs) throws IOException {
+    private Optional<Recovered> recover(DirectoryPlace place, Programs programs) throws IOException {
         RunLog log = new RunLog(place);
         if (!place.takeOver()) {
             return recordOfLiving(log).map(run -> new Recovered(run, Recovered.Outcome.RUNNING, Map.of(), List.of()));
@@ -162,7 +230,15 @@ public final class Recovery {
             log.remove();
             return Optional.empty();
         }
-        return Optional.of(conclude(run, log, decision.get(), number, programs));
+        boolean own = place.isOwn();
+        Recovered recovered = conclude(run, log, decision.get(), number, of -> programs.of(of, own));
+        if (decision.get().commit() && !log.isReported()) {
+            unreported.put(place, recovered);
+        } else if (recovered.leftovers().isEmpty()) {
+            FaultPoint.RUN_ENDING.reached();
+            log.remove();
+        }
+        return Optional.of(recovered);
     }
 
     private static Optional<RunRecord> recordOfLiving(RunLog log) {
@@ -197,10 +273,6 @@ public final class Recovery {
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
-            if (leftovers.isEmpty()) {
-                FaultPoint.RUN_ENDING.reached();
-                log.remove();
-            }
             Recovered.Outcome outcome = decision.commit() ? Recovered.Outcome.FINISHED : Recovered.Outcome.UNDONE;
             return new Recovered(run, outcome, decision.counters(), leftovers);
         } finally {

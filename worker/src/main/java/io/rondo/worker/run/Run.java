@@ -1,5 +1,6 @@
 package io.rondo.worker.run;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,8 @@ final class Run {
     private RunLog log;
     /** Null until it is written. */
     private RunRecord record;
+    /** Whether its COMMIT may stand, or may have stood until a recovery removed the log. */
+    private boolean mayHaveCommitted;
 
     Run(RunSites sites, JobSubmission submission, String work, Map<Integer, RunRecord.SinkGroup> sinks) {
         this.sites = sites;
@@ -97,12 +101,17 @@ final class Run {
         return log;
     }
 
-    /** Returns false if the run was taken for dead and must publish nothing. After an exception, either may be so. */
+    /** Returns false if the run was taken over and must publish nothing. After an exception, either may be so. */
     boolean commit(Decision decision) throws IOException {
         FaultPoint.RUN_DECIDING.reached();
-        boolean committed = log.decide(decision).filter(Decision::commit).isPresent();
+        if (log.isRemoved()) {
+            return false;
+        }
+        mayHaveCommitted = true;
+        Optional<Decision> standing = log.decide(decision);
+        mayHaveCommitted = standing.map(Decision::commit).orElse(true);
         FaultPoint.RUN_DECIDED.reached();
-        return committed;
+        return standing.filter(Decision::commit).isPresent();
     }
 
     /** False also if that cannot be found out. */
@@ -115,6 +124,13 @@ final class Run {
     }
 
     RondoException takenOver() {
+        if (mayHaveCommitted) {
+            return new RondoException(
+                    ErrorKind.RESOURCE,
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "Another run has taken this one for dead during its commit, and may have published its outputs."
+                            + " Look at them before you run the job again, which could append its rows twice.");
+        }
         return new RondoException(
                 ErrorKind.RESOURCE,
                 "run-taken-over",
@@ -122,8 +138,11 @@ final class Run {
                         + " another run has taken this one for dead. Run the job again.");
     }
 
-    /** @param cleaned whether nothing is left to do; otherwise the log stays for a recovery */
-    void end(boolean cleaned) {
+    /**
+     * @param cleaned whether nothing is left to do; otherwise the log stays for a recovery
+     * @param succeeded whether the run reports a success, which no later run must then report as its own
+     */
+    void end(boolean cleaned, boolean succeeded) {
         if (place == null) {
             return;
         }
@@ -134,6 +153,9 @@ final class Run {
                 log.remove();
             } else {
                 LOG.debug("{} stays for a recovery", held.uri());
+                if (succeeded) {
+                    log.markReported();
+                }
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be removed: {}", place.uri(), e.toString());

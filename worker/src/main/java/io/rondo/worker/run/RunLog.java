@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -14,6 +15,7 @@ import java.util.zip.CRC32C;
  * record      the {@link RunRecord}, before anything is reserved
  * decision    the {@link Decision}: COMMIT by the run, or ABORT by whoever finds it dead; the point of no return
  * published   all outputs are published, and cleaning may have begun
+ * reported    the success is made known, and the log stays only for cleaning: the same job is now a new one
  * recovery-N  at any time: somebody has begun the N-th recovery
  * </pre>
  *
@@ -26,7 +28,11 @@ final class RunLog {
     private static final String RECORD = "record";
     private static final String DECISION = "decision";
     private static final String PUBLISHED = "published";
+    private static final String REPORTED = "reported";
     private static final String RECOVERY = "recovery-";
+
+    /** It becomes part of the paths that a recovery deletes. */
+    private static final Pattern SUBMISSION = Pattern.compile("[0-9a-f-]{36}");
 
     private static final int MAGIC = 0x5252554e;
     /** Raised when a message gets a component that a reader must not skip. */
@@ -46,7 +52,12 @@ final class RunLog {
 
     /** Empty if the run has reserved nothing yet, or has cleaned everything. */
     Optional<RunRecord> record() throws IOException {
-        return message(RECORD).map(bytes -> Wire.of(RunRecord.class).decode(bytes));
+        Optional<RunRecord> record =
+                message(RECORD).map(bytes -> Wire.of(RunRecord.class).decode(bytes));
+        if (record.isPresent() && !SUBMISSION.matcher(record.get().submission()).matches()) {
+            throw new IOException("its record is damaged");
+        }
+        return record;
     }
 
     /** Returns the decision that stands, which is the first one; empty if somebody has ended the run already. */
@@ -66,6 +77,14 @@ final class RunLog {
         if (!run.writesOneDirectory()) {
             place.mark(PUBLISHED);
         }
+    }
+
+    boolean isReported() throws IOException {
+        return place.has(REPORTED);
+    }
+
+    void markReported() throws IOException {
+        place.mark(REPORTED);
     }
 
     /** Returns a number above those of all earlier recoveries, from 1. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What others must know to finish or undo a run. It is written before anything is reserved, and holds no passwords.
+ * What others must know to finish or undo a run. It is written before anything is reserved.
  *
  * @param place the URI at which the run has made its place
  * @param job the job's id in its engine

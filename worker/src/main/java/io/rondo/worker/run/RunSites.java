@@ -46,6 +46,12 @@ public final class RunSites {
         return new PathResolution(true).uri((writable ? own.resolve("runs") : ScratchDirectories.root()).toString());
     }
 
+    /** Whether the directory of runs is that of all users' temporary files. */
+    boolean sharesRunDirectory() {
+        return runDirectory()
+                .equals(new PathResolution(true).uri(ScratchDirectories.root().toString()));
+    }
+
     /** Makes a place and holds it. */
     RunPlace make(List<OutputTarget> outputs) throws IOException {
         String beside = outputs.stream()
@@ -63,7 +69,11 @@ public final class RunSites {
 
     /** The place that a reservation names; empty for that of a cluster's job or of an earlier release. */
     Optional<DirectoryPlace> namedBy(ForeignOutput.Owner holder) {
-        String uri = holder.run();
+        return at(holder.run());
+    }
+
+    /** Empty unless the URI ends in the name of a place. */
+    Optional<DirectoryPlace> at(String uri) {
         return DirectoryPlace.isName(uri.substring(uri.lastIndexOf('/') + 1))
                 ? Optional.of(new DirectoryPlace(storage(uri), uri, clock))
                 : Optional.empty();

@@ -20,26 +20,25 @@ public final class RunStart implements PlanningListener {
     private static final Logger LOG = LoggerFactory.getLogger(RunStart.class);
 
     private final RunSites sites;
+    private final Recovery recovery;
     private Map<Integer, RunRecord.SinkGroup> sinks;
     private List<Recovered> finished;
     private List<InputSplit> splits;
 
     public RunStart(RunSites sites) {
         this.sites = sites;
+        this.recovery = new Recovery(sites, recovered -> {
+            if (recovered.outcome() != Recovered.Outcome.RUNNING) {
+                LOG.warn("{}", recovered.text());
+            }
+        });
     }
 
     @Override
     public boolean defined(JobPlan plan, List<String> directories) {
         Sinks own = Sinks.of(plan);
         sinks = own.groups();
-        finished = new Recovery(sites, recovered -> {
-                    if (recovered.outcome() != Recovered.Outcome.RUNNING) {
-                        LOG.warn("{}", recovered.text());
-                    }
-                })
-                .before(directories, own).stream()
-                        .filter(recovered -> recovered.outcome() == Recovered.Outcome.FINISHED)
-                        .toList();
+        finished = recovery.before(directories, own);
         return !finished.isEmpty();
     }
 
@@ -54,10 +53,16 @@ public final class RunStart implements PlanningListener {
      * does no harm, since a source may have other records in the same splits.
      */
     public Optional<JobStatus> done(JobSubmission submission) {
+        Optional<JobStatus> done = repeated(submission);
+        recovery.forgetFinished(); // no sooner: if planning fails, the next try must still find the commit
+        return done;
+    }
+
+    private Optional<JobStatus> repeated(JobSubmission submission) {
         if (finished.isEmpty() || submission.outputs().stream().allMatch(OutputTarget::overwrite)) {
             return Optional.empty();
         }
-        if (!sites.allExist(submission.outputs())) {
+        if (sinks.isEmpty() && !sites.allExist(submission.outputs())) {
             return Optional.empty(); // what was removed since is wanted anew, as after any success
         }
         String work = WorkDigest.of(submission, splits);
@@ -81,7 +86,7 @@ public final class RunStart implements PlanningListener {
                 none,
                 none,
                 null,
-                "The job is not run again: the recovered run had the same arguments and input.",
+                "The job is not run again: the recovered run had the same program, arguments and input.",
                 recovered.counters());
     }
 

@@ -4,11 +4,14 @@ import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.Participant;
 import io.rondo.worker.run.RunRecord.SinkGroup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +76,21 @@ public final class Sinks implements AutoCloseable {
                 .filter(artifact -> !artifact.kind().equals("file"))
                 .map(artifact -> LocalStorage.path(artifact.uri()))
                 .toList();
+    }
+
+    /** Whether the jars are still there, with the content that was submitted. */
+    public static boolean hasSameJars(ProgramCode code) {
+        try {
+            for (Artifact jar : code.jars()) {
+                if (!jar.kind().equals("file")
+                        && !Artifacts.sha256(LocalStorage.path(jar.uri())).equals(jar.sha256())) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** As {@link RunRecord#sinks}. */

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Tells whether a run repeats another: whether it has the same program, arguments, settings of its own, side files,
- * inputs and outputs. What differs between two containers is left out: the numbers of devices and inodes, the engine's
- * settings, and how files are cut into splits.
+ * Tells whether a run repeats another: whether it has the same program, jars, arguments, settings of its own, side
+ * files, inputs and outputs. What differs between two containers is left out: the numbers of devices and inodes, the
+ * engine's settings, and how files are cut into splits.
  */
 final class WorkDigest {
     private WorkDigest() {}
@@ -38,6 +38,8 @@ final class WorkDigest {
         for (Artifact artifact : submission.code().jars()) {
             if (artifact.kind().equals("file")) {
                 parts.add("side file " + artifact.name() + " " + artifact.sha256());
+            } else {
+                parts.add("jar " + artifact.sha256()); // a temporary one has another name each time
             }
         }
         for (OutputTarget output : submission.outputs()) {

@@ -104,4 +104,14 @@ final class CrashingStorage implements OutputStorage {
     public String resolve(String directory, String path) {
         return new LocalStorage().resolve(directory, path);
     }
+
+    @Override
+    public boolean isOwn(String uri) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void makePrivate(String uri) {
+        throw new UnsupportedOperationException();
+    }
 }

@@ -11,14 +11,17 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One process's view of a file system without locks, whose scheme is {@code mem}.
  *
  * @param entries shared by all processes; a directory has no bytes
+ * @param foreign the entries of other users
  * @param changing called before each change, and throws once the process is dead
  */
-record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Runnable changing) implements OutputStorage {
+record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Set<String> foreign, Runnable changing)
+        implements OutputStorage {
     @Override
     public String scheme() {
         return "mem";
@@ -136,4 +139,12 @@ record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Runnable chan
             entries.remove(uri);
         }
     }
+
+    @Override
+    public boolean isOwn(String uri) {
+        return entries.containsKey(uri) && !foreign.contains(uri);
+    }
+
+    @Override
+    public void makePrivate(String uri) {}
 }

@@ -1,25 +1,44 @@
 package io.rondo.worker.run;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.time.Clock;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.worker.commit.ForeignOutput;
+import io.rondo.worker.commit.StepSupervisor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -221,7 +240,7 @@ class RecoveryTest {
                 .contains("is not there"));
 
         new ForeignOutput(
-                        new MemoryFiles(world.files, () -> {}),
+                        new MemoryFiles(world.files, Set.of(), () -> {}),
                         new OutputTarget("", "mem:/z/old", false),
                         new ForeignOutput.Owner("earlier-release", "j1-1"))
                 .reserve();
@@ -243,5 +262,163 @@ class RecoveryTest {
         living.commit();
         living.end();
         assertTrue(world.files.containsKey("mem:/x/a/_SUCCESS"));
+    }
+
+    private String place() {
+        return world.hidden().stream()
+                .filter(path -> path.contains(".rondo-run-"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ALL, "ledger"})
+    void anotherUsersRunIsRecoveredOnlyByItsName(String outputs) throws IOException {
+        dieAfterDecision(outputs);
+        world.foreign.add(place());
+        Map<String, Optional<byte[]>> before = new TreeMap<>(world.files);
+        String said = refusal("output-reserved", () -> world.process().run(outputs, false));
+        assertTrue(said.contains("rondo recover " + place()), said);
+        refusal("output-reserved", () -> world.process().recover(place().substring(0, place().lastIndexOf('/'))));
+        assertEquals(before, world.files);
+        said = refusal("recovery-failed", () -> world.process().recover(place()));
+        assertTrue(said.contains("it has committed"), said);
+    }
+
+    @Test
+    void anotherUsersRunBesideTheOutputIsIgnored() throws IOException {
+        dieAfterDecision("mem:/x/monday,ledger");
+        world.foreign.add(place());
+        List<String> before = world.hidden();
+        world.process().run("mem:/x/tuesday,ledger", false);
+        assertEquals(before, world.hidden());
+    }
+
+    @Test
+    void aSubmissionThatIsAPathIsRefused() throws IOException {
+        MemoryFiles files = new MemoryFiles(world.files, Set.of(), () -> {});
+        String uri = "mem:/x/.a.rondo-run-" + new UUID(0, 0);
+        List<OutputTarget> outputs = List.of(new OutputTarget("", "mem:/x/a", false));
+        new RunLog(new DirectoryPlace(files, uri, world))
+                .begin(new RunRecord(uri, "j1-1", "x/data", "", "", outputs, Map.of(), null, false));
+        files.makeDirectories("mem:/x/.a.rondo-x/data");
+        refusal("recovery-failed", () -> world.process().run("mem:/x/a", false));
+        assertTrue(world.files.containsKey("mem:/x/.a.rondo-x/data"));
+    }
+
+    @Test
+    void aPlaceIsPrivateAndALinkIsNone(@TempDir Path directory) throws IOException {
+        LocalStorage storage = new LocalStorage();
+        ForeignOutput output = new ForeignOutput(
+                storage, new OutputTarget("", directory.toUri() + "a", false), new ForeignOutput.Owner("", ""));
+        try (DirectoryPlace place = DirectoryPlace.makeBeside(output, storage, Clock.SYSTEM)) {
+            Path path = LocalStorage.path(place.uri());
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+            assertTrue(place.isOwn());
+            assertFalse(storage.isOwn(
+                    Files.createSymbolicLink(directory.resolve("link"), path).toString()));
+        }
+    }
+
+    @Test
+    void aChangedJarIsNeitherLoadedNorTheSameWork(@TempDir Path directory) throws IOException {
+        World.Runner runner = world.process();
+        JobSubmission job = runner.planned("ledger", false, start -> runner.submission());
+        Path jar = directory.resolve("job.jar");
+        JobSubmission first = withJar(job, Files.writeString(jar, "first"));
+        assertTrue(Sinks.hasSameJars(first.code()));
+        JobSubmission second = withJar(job, Files.writeString(jar, "other"));
+        assertFalse(Sinks.hasSameJars(first.code()));
+        assertNotEquals(WorkDigest.of(first, List.of()), WorkDigest.of(second, List.of()));
+    }
+
+    private static JobSubmission withJar(JobSubmission job, Path jar) {
+        ProgramCode code = new ProgramCode("Job", List.of(), List.of(new Artifacts(null, true).bring("jar", jar)));
+        return new JobSubmission(
+                job.submission(),
+                job.name(),
+                job.user(),
+                code,
+                job.fingerprint(),
+                job.jobFile(),
+                1,
+                0,
+                job.outputs(),
+                job.settings(),
+                job.stages());
+    }
+
+    @Test
+    void aCommitOutlastsARunWhosePlanningFails() throws IOException {
+        dieAfterDecision("ledger");
+        world.planningFails = true;
+        assertThrows(IOException.class, () -> world.process().run("ledger", false));
+        world.planningFails = false;
+        world.process().run("ledger", false);
+        assertOnce(world, "ledger", "");
+    }
+
+    @Test
+    void rowsAreNotAppendedAgainBecauseADirectoryWasTakenAway() throws IOException {
+        World.Runner doomed = world.process();
+        doomed.prepare("mem:/x/a,ledger", false);
+        doomed.commit();
+        doomed.dieAfter(1);
+        assertThrows(World.Death.class, doomed::end);
+        world.files.keySet().removeIf(path -> path.startsWith("mem:/x/a"));
+        world.passTime();
+        world.process().run("mem:/x/a,ledger", false);
+        assertOnce(world, "ledger", "");
+    }
+
+    @Test
+    void aRunThatAnotherHasFinishedDoesNotAskToBeRunAgain() throws IOException {
+        World.Runner paused = world.process();
+        paused.prepare(ALL, false);
+        paused.beforeEachChange(() -> {
+            if (world.booked.isEmpty() && world.files.containsKey(place() + "/decision")) {
+                world.passTime();
+                assertFalse(assertDoesNotThrow(() -> world.process().prepare(ALL, false)));
+            }
+        });
+        refusal("outcome-unknown", paused::commit);
+        paused.end();
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aSuccessIsReportedOnceThoughCleaningKeepsFailing() throws IOException {
+        dieAfterDecision("ledger");
+        world.ledgerRefusesCleaning = true;
+        for (int runs = 1; runs <= 3; runs++) {
+            world.process().run("ledger", false);
+            assertEquals(runs, world.booked.size());
+        }
+        world.ledgerRefusesCleaning = false;
+        world.process().run("ledger", false);
+        assertEquals(4, world.booked.size());
+        assertEquals(List.of(), world.hidden());
+    }
+
+    @Test
+    void aReservedSinkThatTheMasterGivesUpKeepsTheLog() throws IOException {
+        World.Runner runner = world.process();
+        MasteredRun run = runner.planned("ledger", false, start -> new MasteredRun(start.run(runner.submission())));
+        AttemptId attempt = new AttemptId("j1-1", StageKind.OUTPUT.stage(), 0, 0);
+        run.take(new RunOutput(attempt, 0, OutputAction.RESERVE, Optional.empty()), new StepSupervisor.Steps() {
+            @Override
+            public Report take(RunOutput step) {
+                return new Report.OutputDone(attempt, "");
+            }
+
+            @Override
+            public Map<String, Long> counters() {
+                return Map.of();
+            }
+        });
+        run.end();
+        assertTrue(hasRecord(world));
+        world.process().run("ledger", false);
+        assertOnce(world, "ledger", "");
     }
 }

@@ -55,6 +55,12 @@ final class World implements Clock {
     /** The jobs that have left something in the ledger. */
     final Set<String> open = new HashSet<>();
 
+    /** The entries of other users. */
+    final Set<String> foreign = new HashSet<>();
+
+    boolean ledgerRefusesCleaning;
+    boolean planningFails;
+
     private final Map<String, Long> latestCalls = new HashMap<>();
     private long millis = Heartbeat.DEAD_AFTER.toMillis();
 
@@ -122,7 +128,10 @@ final class World implements Clock {
                 }
 
                 @Override
-                public void clean(Optional<String> published) {
+                public void clean(Optional<String> published) throws IOException {
+                    if (world.ledgerRefusesCleaning) {
+                        throw new IOException("no cleaning today");
+                    }
                     assertEquals(world.booked.contains(job), published.isPresent());
                     world.open.remove(job);
                 }
@@ -130,11 +139,16 @@ final class World implements Clock {
         }
     }
 
+    interface Sequel<T> {
+        T after(RunStart start) throws IOException;
+    }
+
     /** One run of the job, which dies instead of making more than so many changes. */
     final class Runner {
-        private final MemoryFiles storage = new MemoryFiles(files, this::changing);
+        private final MemoryFiles storage = new MemoryFiles(files, foreign, this::changing);
         private final RunSites sites = new RunSites(uri -> storage, SETTINGS, World.this);
         private int changesLeft;
+        private Runnable beforeChange = () -> {};
         private JobSubmission submission;
         private DriverCommit commit;
 
@@ -147,6 +161,7 @@ final class World implements Clock {
         }
 
         private void changing() {
+            beforeChange.run();
             if (changesLeft-- <= 0) {
                 throw new Death();
             }
@@ -156,19 +171,21 @@ final class World implements Clock {
             changesLeft = changes;
         }
 
+        void beforeEachChange(Runnable action) {
+            beforeChange = action;
+        }
+
+        JobSubmission submission() {
+            return submission;
+        }
+
         boolean died() {
             return changesLeft < 0;
         }
 
         /** Plans, reserves, writes and prepares. Returns false if a recovery has done the job's work. */
         boolean prepare(String outputs, boolean overwrite) throws IOException {
-            CURRENT.set(this);
-            try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
-                JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), Map.of(), SETTINGS, overwrite);
-                RunStart start = new RunStart(sites);
-                PlannedJob job =
-                        new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
-                submission = JobPreparation.submission(request, job, new Artifacts(null, true));
+            return planned(outputs, overwrite, start -> {
                 if (start.done(submission).isPresent()) {
                     return false;
                 }
@@ -176,6 +193,21 @@ final class World implements Clock {
                 commit.reserve("j1-1");
                 commit.prepare(List.of(write()), Map.of());
                 return true;
+            });
+        }
+
+        <T> T planned(String outputs, boolean overwrite, Sequel<T> sequel) throws IOException {
+            CURRENT.set(this);
+            try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
+                JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), Map.of(), SETTINGS, overwrite);
+                RunStart start = new RunStart(sites);
+                PlannedJob job =
+                        new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
+                if (planningFails) {
+                    throw new IOException("the input is not mounted");
+                }
+                submission = JobPreparation.submission(request, job, new Artifacts(null, true));
+                return sequel.after(start);
             } finally {
                 CURRENT.remove();
             }
@@ -229,7 +261,7 @@ final class World implements Clock {
 
         /** As {@code bin/recover} without a program. */
         List<Recovered> recover(String uri) throws IOException {
-            return new Recovery(sites, recovered -> {}).at(uri, run -> {
+            return new Recovery(sites, recovered -> {}).at(uri, (run, own) -> {
                 throw new IllegalPlan("no program");
             });
         }

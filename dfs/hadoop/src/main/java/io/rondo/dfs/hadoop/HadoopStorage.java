@@ -26,6 +26,8 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsAction;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.protocol.HdfsFileStatus;
 import org.apache.hadoop.ipc.RemoteException;
 import org.apache.hadoop.security.UserGroupInformation;
@@ -266,6 +268,23 @@ public final class HadoopStorage implements OutputStorage {
         if (!system.delete(path, true) && system.exists(path)) {
             throw new IOException("could not delete " + uri);
         }
+    }
+
+    @Override
+    public boolean isOwn(String uri) throws IOException {
+        Path path = new Path(uri);
+        try {
+            String owner = system(path).getFileStatus(path).getOwner();
+            return UserGroupInformation.getCurrentUser().getShortUserName().equals(owner);
+        } catch (FileNotFoundException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void makePrivate(String uri) throws IOException {
+        Path path = new Path(uri);
+        system(path).setPermission(path, new FsPermission(FsAction.ALL, FsAction.NONE, FsAction.NONE));
     }
 
     /** Gives {@code hdfs:/path} the host of the default file system, which a FileContext does not do. */

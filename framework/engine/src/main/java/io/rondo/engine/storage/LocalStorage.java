@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.disk.ScratchDirectories;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -238,5 +240,29 @@ public final class LocalStorage implements OutputStorage {
     @Override
     public void deleteTree(String uri) throws IOException {
         Disk.deleteTree(path(uri));
+    }
+
+    /** The owner of a new file is this user, also in a container that has no name for it. */
+    @Override
+    public boolean isOwn(String uri) throws IOException {
+        Path path = path(uri);
+        Path probe = Files.createTempFile(ScratchDirectories.root(), "rondo-owner-", "");
+        try {
+            return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(probe))
+                    && !Files.isSymbolicLink(path);
+        } catch (NoSuchFileException e) {
+            return false;
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+    }
+
+    @Override
+    public void makePrivate(String uri) throws IOException {
+        try {
+            Files.setPosixFilePermissions(path(uri), PosixFilePermissions.fromString("rwx------"));
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            // On FAT and on some network file systems, the mount sets all permissions.
+        }
     }
 }

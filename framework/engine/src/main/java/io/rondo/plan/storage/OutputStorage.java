@@ -24,4 +24,10 @@ public interface OutputStorage extends Storage {
 
     /** Deletes a file or directory tree, if it exists. */
     void deleteTree(String uri) throws IOException;
+
+    /** Whether the entry exists, is no link, and belongs to the user of this process. */
+    boolean isOwn(String uri) throws IOException;
+
+    /** Closes a directory to all but its owner, if the file system has permissions. */
+    void makePrivate(String uri) throws IOException;
 }

@@ -104,7 +104,8 @@ public final class Artifacts {
         return path;
     }
 
-    private static String sha256(Path file) throws IOException {
+    /** As {@link Artifact#sha256}. */
+    public static String sha256(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] buffer = new byte[BUFFER];
