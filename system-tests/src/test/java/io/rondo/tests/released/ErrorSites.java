@@ -215,7 +215,7 @@ final class ErrorSites {
                         branch(message, choice, true));
                 add(choice.getFalseExpression(), branch(kind, choice, false), (ExpressionTree)
                         branch(message, choice, false));
-            } else {
+            } else if (code.getKind() != Tree.Kind.NULL_LITERAL) {
                 Matcher constant = CONSTANT.matcher(code.toString());
                 String name = constant.matches()
                         ? ErrorCode.valueOf(constant.group(1)).text()

@@ -24,6 +24,7 @@ class ReleasedNamesTest {
         Stream.concat(scripts().stream(), sources().stream())
                 .flatMap(text -> found("(?:\\$\\{?|getenv\\(\")(RONDO_[A-Z_]+)", text))
                 .filter(name -> !name.matches("RONDO_(ROOT|TERMINAL)")) // from one of Rondo's scripts to its JVM
+                .filter(name -> !name.startsWith("RONDO_NEEDS_")) // from CI to the tests' servers
                 .forEach(name -> present.add("environment variables", name));
 
         ReleasedList.named("settings.txt", Promise.PROGRAMS).check(present);

@@ -20,7 +20,6 @@ import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -177,11 +176,13 @@ class BatchesTest {
 
     @Test
     void theSmallSideOfAJoinFiltersTheLargeOneBeforeItsShuffle(MiniCluster cluster) throws Exception {
-        // A left side filters if its estimate is small enough. Five rows on the right are too many for a broadcast of 100 bytes.
-for (var limit : Map.of("few find many", 2000, "many find few", 100).entrySet()) {
-String kind = limit.getKey();
-            Map<String, Long> counters = cluster.run(
-                            job(kind).setting("rondo.broadcast-limit", limit.getValue()).overwriting())
+        // A left side filters if its estimate is small enough. Five rows on the right are too many for a broadcast of
+        // 100 bytes.
+        for (var limit : Map.of("few find many", 2000, "many find few", 100).entrySet()) {
+            String kind = limit.getKey();
+            Map<String, Long> counters = cluster.run(job(kind)
+                            .setting("rondo.broadcast-limit", limit.getValue())
+                            .overwriting())
                     .counters();
 
             assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));

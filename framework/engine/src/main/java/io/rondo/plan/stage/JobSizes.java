@@ -25,8 +25,8 @@ public record JobSizes(
         int mergeWidth,
         boolean batches,
         boolean keyFilters) {
-/** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
-private static final int FILTERING_SIDE = 4;
+    /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
+    private static final int FILTERING_SIDE = 4;
 
     /**
      * @param bytes a rough estimate of what the step leaves
@@ -43,11 +43,11 @@ private static final int FILTERING_SIDE = 4;
     }
 
     /** Whether the keys of a side of so many bytes may filter the other side. */
-public boolean mayFilter(long bytes) {
-return keyFilters && broadcastLimit > 0 && bytes / FILTERING_SIDE <= broadcastLimit;
-}
+    public boolean mayFilter(long bytes) {
+        return keyFilters && broadcastLimit > 0 && bytes / FILTERING_SIDE <= broadcastLimit;
+    }
 
-/** The number of partitions of a step's shuffle. */
+    /** The number of partitions of a step's shuffle. */
     public int partitions(int step, ShuffleFormat format) {
         return format.partitions() > 0 ? format.partitions() : steps.get(step).partitions;
     }

@@ -52,9 +52,10 @@ final class JoinCutter {
             return choose(join.swapped(), right, left);
         }
         boolean leftFilters = sizes.mayFilter(estimate(0))
-&& estimate(1) / CLEARLY_LARGER > estimate(0)
+                && estimate(1) / CLEARLY_LARGER > estimate(0)
                 && !(lookups.isEmpty() && canMergeInto(left, right, join.left()))
-&& isUnsorted(join) && StageDraft.mayWait(right.stages(), left.stages());
+                && isUnsorted(join)
+                && StageDraft.mayWait(right.stages(), left.stages());
         return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
     }
 

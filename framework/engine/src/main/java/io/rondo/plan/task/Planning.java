@@ -13,8 +13,6 @@ final class Planning implements Emitter<Object, Object> {
     /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;
 
-    
-
     private final StageGraph graph;
     private final Operation operation;
     private final List<KeyRanges.Sample> samples = new ArrayList<>();
@@ -50,8 +48,6 @@ final class Planning implements Emitter<Object, Object> {
         if (bytes <= limit) {
             return JoinStrategy.BROADCAST;
         }
-        return graph.sizes().mayFilter((long) bytes)
-                ? JoinStrategy.KEY_FILTER
-                : JoinStrategy.SORT_MERGE;
+        return graph.sizes().mayFilter((long) bytes) ? JoinStrategy.KEY_FILTER : JoinStrategy.SORT_MERGE;
     }
 }
