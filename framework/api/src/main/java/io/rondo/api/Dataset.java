@@ -33,7 +33,10 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * @param exceptions at least one class, which stands for its subclasses too. An {@link java.io.IOException} may be
      *     a failed read, so it rejects a record only if a subclass of it is named.
      */
-    <R> WithRejects<K, R> mapWithRejects(Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions);
+    default <R> WithRejects<K, R> mapWithRejects(
+            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions) {
+        throw LaterSteps.missing(this, "mapWithRejects");
+    }
 
     /** Replaces each value by the function's result for key and value. */
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
@@ -90,7 +93,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
 
     /** Like {@link #sortedBy}, the largest first and null last. */
-    <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order);
+    default <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order) {
+        throw LaterSteps.missing(this, "sortedByDescending");
+    }
 
     /**
      * The records with the largest results of the function, the largest first, in one part file. Null is the smallest
@@ -101,7 +106,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
 
     /** Like {@link #top}, the records with the smallest results, the smallest first. */
-    <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order);
+    default <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order) {
+        throw LaterSteps.missing(this, "bottom");
+    }
 
     /**
      * At most so many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
@@ -111,13 +118,20 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      *
      * @param count 0 or more
      */
-    Dataset<K, V> limit(int count);
+    default Dataset<K, V> limit(int count) {
+        throw LaterSteps.missing(this, "limit");
+    }
 
     /** An aggregate of all values, whatever their keys; see {@link Aggregates}. One record, even if there are none. */
-    <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate);
+    default <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate) {
+        throw LaterSteps.missing(this, "aggregate");
+    }
 
     /** The same with any number of aggregates; see {@link Grouped#aggregate(List, Function2)}. */
-    <R> Dataset<Void, R> aggregate(List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result);
+    default <R> Dataset<Void, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result) {
+        throw LaterSteps.missing(this, "aggregate");
+    }
 
     // Two datasets, by equal keys
 
@@ -135,43 +149,57 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
     /** The records that have a partner, each once however many it has. */
-    Dataset<K, V> semiJoin(Dataset<K, ?> other);
+    default Dataset<K, V> semiJoin(Dataset<K, ?> other) {
+        throw LaterSteps.missing(this, "semiJoin");
+    }
 
     /** The records that have no partner, as with {@code NOT EXISTS} in SQL. */
-    Dataset<K, V> antiJoin(Dataset<K, ?> other);
+    default Dataset<K, V> antiJoin(Dataset<K, ?> other) {
+        throw LaterSteps.missing(this, "antiJoin");
+    }
 
     /**
      * Joins by the results of two functions, whatever keys the datasets have: {@code orders.join(customers,
      * Order::customer, Customer::id, Invoice::new)}. Both functions return the same type, and their result is the key
      * afterwards.
      */
-    <K2, W, R> Dataset<K2, R> join(
+    default <K2, W, R> Dataset<K2, R> join(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result);
+            Function2<? super V, ? super W, R> result) {
+        throw LaterSteps.missing(this, "join");
+    }
 
     /** {@link #leftJoin(Dataset, Function2)} by the results of two functions. */
-    <K2, W, R> Dataset<K2, R> leftJoin(
+    default <K2, W, R> Dataset<K2, R> leftJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result);
+            Function2<? super V, ? super W, R> result) {
+        throw LaterSteps.missing(this, "leftJoin");
+    }
 
     /** {@link #fullJoin(Dataset, Function2)} by the results of two functions. */
-    <K2, W, R> Dataset<K2, R> fullJoin(
+    default <K2, W, R> Dataset<K2, R> fullJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result);
+            Function2<? super V, ? super W, R> result) {
+        throw LaterSteps.missing(this, "fullJoin");
+    }
 
     /** {@link #semiJoin(Dataset)} by the results of two functions. */
-    <K2, W> Dataset<K2, V> semiJoin(
-            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
+    default <K2, W> Dataset<K2, V> semiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        throw LaterSteps.missing(this, "semiJoin");
+    }
 
     /** {@link #antiJoin(Dataset)} by the results of two functions. */
-    <K2, W> Dataset<K2, V> antiJoin(
-            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
+    default <K2, W> Dataset<K2, V> antiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        throw LaterSteps.missing(this, "antiJoin");
+    }
 
     /**
      * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number
@@ -249,32 +277,41 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      *     string become {@code __HIVE_DEFAULT_PARTITION__}, which is read as null.
      * @return this dataset
      */
-    Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value);
+    default Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value) {
+        throw LaterSteps.missing(this, "write");
+    }
 
     /** The same by two columns, the outer directory first. */
-    Dataset<K, V> write(
+    default Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
             Function1<? super V, ?> firstValue,
             String second,
-            Function1<? super V, ?> secondValue);
+            Function1<? super V, ?> secondValue) {
+        throw LaterSteps.missing(this, "write");
+    }
 
     /** The same by three columns. */
-    Dataset<K, V> write(
+    default Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
             Function1<? super V, ?> firstValue,
             String second,
             Function1<? super V, ?> secondValue,
             String third,
-            Function1<? super V, ?> thirdValue);
+            Function1<? super V, ?> thirdValue) {
+        throw LaterSteps.missing(this, "write");
+    }
 
     /**
      * The same by any number of columns.
      *
      * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
      */
-    Dataset<K, V> write(Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
+    default Dataset<K, V> write(
+            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values) {
+        throw LaterSteps.missing(this, "write");
+    }
 
     /**
      * Writes each record to a directory within the output, and leaves its columns as they are.

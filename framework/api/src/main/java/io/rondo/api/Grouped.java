@@ -78,8 +78,10 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *         .aggregate(List.of(total, buyers), (shop, of) -> new Report(shop, of.get(total), of.get(buyers)));
      * }</pre>
      */
-    <R> Dataset<K, R> aggregate(
-            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result);
+    default <R> Dataset<K, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result) {
+        throw LaterSteps.missing(this, "aggregate");
+    }
 
     /** The values of each group with the largest results of the function; see {@link Dataset#top}. */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
@@ -91,13 +93,19 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * A result for each value of a sorted group and its place there, from 1. Like the next four steps, it follows
      * {@link #sortedBy}, starts afresh where {@link #splitWhen} cuts, and takes groups that do not fit into memory.
      */
-    <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result);
+    default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
+        throw LaterSteps.missing(this, "rowNumber");
+    }
 
     /** Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4. */
-    <R> Dataset<K, R> rank(Function2<? super V, Long, R> result);
+    default <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
+        throw LaterSteps.missing(this, "rank");
+    }
 
     /** Like {@link #rank}, without gaps: 1, 2, 2, 3. */
-    <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result);
+    default <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result) {
+        throw LaterSteps.missing(this, "denseRank");
+    }
 
     /**
      * A result for each value of a sorted group and an earlier one, or null if there is none. For a later one, as with
@@ -105,7 +113,9 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * @param distance 1 for the value just before, or more; so many values must fit into a task's memory
      */
-    <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result);
+    default <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
+        throw LaterSteps.missing(this, "lag");
+    }
 
     /**
      * A result for each value of a sorted group and the aggregate of all values up to and including it, such as a
@@ -113,7 +123,9 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * @param aggregate any but a percentile or an exact distinct count; {@link Aggregates#fold} makes one of your own
      */
-    <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result);
+    default <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result) {
+        throw LaterSteps.missing(this, "running");
+    }
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
     @Override

@@ -39,7 +39,9 @@ public interface Plan {
      *
      * @throws IllegalPlan if the input has another format
      */
-    <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit);
+    default <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit) {
+        throw LaterSteps.missing(this, "readWithRejects");
+    }
 
     /**
      * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It is committed

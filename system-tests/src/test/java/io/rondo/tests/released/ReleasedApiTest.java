@@ -1,9 +1,6 @@
 package io.rondo.tests.released;
 
-import io.rondo.api.Dataset;
-import io.rondo.api.Grouped;
 import io.rondo.api.Mapped;
-import io.rondo.api.Plan;
 import io.rondo.api.Reduced;
 import io.rondo.api.Shuffled;
 import io.rondo.client.Job;
@@ -33,9 +30,6 @@ class ReleasedApiTest {
     /** Public interfaces that users only call. */
     @SuppressWarnings("deprecation")
     private static final Set<Class<?>> IMPLEMENTED_BY_RONDO = Set.of(
-            Plan.class,
-            Dataset.class,
-            Grouped.class,
             Mapped.class,
             Shuffled.class,
             Reduced.class,
