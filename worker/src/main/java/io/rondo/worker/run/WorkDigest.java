@@ -1,11 +1,13 @@
 package io.rondo.worker.run;
 
 import io.rondo.api.io.FileSlice;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.io.Passwords;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
 
 /**
  * Tells whether a run repeats another: whether it has the same program, jars, arguments, settings of its own, side
@@ -39,7 +43,7 @@ final class WorkDigest {
             if (artifact.kind().equals("file")) {
                 parts.add("side file " + artifact.name() + " " + artifact.sha256());
             } else {
-                parts.add("jar " + artifact.sha256()); // a temporary one has another name each time
+                parts.add("jar " + contentOf(artifact)); // a temporary one has another name each time
             }
         }
         for (OutputTarget output : submission.outputs()) {
@@ -57,6 +61,18 @@ final class WorkDigest {
             }
         }
         return of(String.join("\n", parts));
+    }
+
+    /** A jar that is built again has other times in it, so only the names and checksums of its entries count. */
+    private static String contentOf(Artifact jar) {
+        try (ZipFile zip = new ZipFile(LocalStorage.path(jar.uri()).toFile())) {
+            return of(zip.stream()
+                    .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
+                    .sorted()
+                    .collect(Collectors.joining("\n")));
+        } catch (IOException e) {
+            return jar.sha256(); // the job's tasks say what is wrong with it
+        }
     }
 
     static String of(String text) {

@@ -27,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -330,6 +333,28 @@ class RecoveryTest {
         JobSubmission second = withJar(job, Files.writeString(jar, "other"));
         assertFalse(Sinks.hasSameJars(first.code()));
         assertNotEquals(WorkDigest.of(first, List.of()), WorkDigest.of(second, List.of()));
+    }
+
+    @Test
+    void aJarThatIsPackedAgainIsTheSameWork(@TempDir Path directory) throws IOException {
+        World.Runner runner = world.process();
+        JobSubmission job = runner.planned("ledger", false, start -> runner.submission());
+        Path jar = directory.resolve("job.jar");
+
+        String first = WorkDigest.of(withJar(job, packed(jar, "code", 2020)), List.of());
+
+        assertEquals(first, WorkDigest.of(withJar(job, packed(jar, "code", 2021)), List.of()));
+        assertNotEquals(first, WorkDigest.of(withJar(job, packed(jar, "edoc", 2020)), List.of()));
+    }
+
+    private static Path packed(Path jar, String content, int year) throws IOException {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            ZipEntry entry = new ZipEntry("Job.class");
+            entry.setTimeLocal(LocalDateTime.of(year, 1, 1, 0, 0));
+            out.putNextEntry(entry);
+            out.write(content.getBytes(StandardCharsets.UTF_8));
+        }
+        return jar;
     }
 
     private static JobSubmission withJar(JobSubmission job, Path jar) {
