@@ -76,7 +76,6 @@ class RondoCommandTest {
             rondo submit e                                  | examples edges.java
             rondo submit -D a=b examples tera               | teragen terasort teravalidate
             rondo submit A.java --qu                        | ''
-            rondo show e                                    | edges.java
             rondo show --format p                           | parquet
             rondo fs -mk                                    | -mkdir
             """)
@@ -84,6 +83,15 @@ class RondoCommandTest {
         Files.createFile(directory.resolve("edges.java"));
         String test = "COMP_LINE=$1 COMP_POINT=${#1}; _rondo; echo \"${COMPREPLY[*]}\"";
         assertEquals(expected, run("bash", test, line));
+    }
+
+    /** Where only files may stand, the script has no replies, and leaves bash's own completion on. */
+    @Tag("process")
+    @ParameterizedTest
+    @CsvSource({"rondo show e, ''", "rondo jobs show e, +o default"})
+    void bashCompletesFilesItself(String line, String options) throws Exception {
+        String test = "compopt() { echo \"$*\"; }; COMP_LINE=$1 COMP_POINT=${#1}; _rondo; echo \"${COMPREPLY[*]}\"";
+        assertEquals(options, run("bash", test, line));
     }
 
     @Tag("process")
