@@ -75,6 +75,9 @@ public final class MiniCluster implements AutoCloseable {
     /** The number of finished jobs that an embedded engine keeps in its store. */
     private static final int EMBEDDED_HISTORY = 200;
 
+    /** The replies and ended transactions that its store keeps. Sessions answer repeated requests without them. */
+    private static final int EMBEDDED_REMEMBERED = 500;
+
     private final MiniClusterSettings shape;
     private final Closer closer = new Closer();
     private final Networks networks;
@@ -229,7 +232,7 @@ public final class MiniCluster implements AutoCloseable {
         StorageNodeSettings settings =
                 StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
         StorageNode node = running.add(StorageNode.start(
-                change.apply(embedded ? settings.withoutSync() : settings),
+                change.apply(embedded ? settings.withoutSync().remembering(EMBEDDED_REMEMBERED) : settings),
                 networks.rpc(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
                 coordination));

@@ -7,6 +7,7 @@ import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.leader.GroupCommitLoop;
 import io.rondo.base.leader.LoopLimits;
 import io.rondo.base.leader.LoopSpec;
+import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Caller;
@@ -20,6 +21,7 @@ import io.rondo.coordination.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,12 +45,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaderHost<C, R, E> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderHost.class);
+    private static final int MAX_EFFECTS = 64;
 
     private final Coordination coordination;
     private final LeaderSpec<C, R, E> spec;
     private final Role role;
     private final LoopLimits limits;
-    private final ExecutorService effectThreads;
+    private final ExecutorService threads;
+
+    /** A lookup of the leader does not queue here, since effects may wait for it. */
+    private final Executor effectThreads;
+
     private final ScheduledExecutorService elections;
     private final Backoff backoff;
     private final LeaderMetrics metrics;
@@ -72,7 +79,8 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         this.role = spec.role();
         this.limits = limits;
         this.metrics = new LeaderMetrics(role, this::term);
-        this.effectThreads = Executors.newCachedThreadPool(new DaemonThreads(role.label() + "-effect"));
+        this.threads = Executors.newCachedThreadPool(new DaemonThreads(role.label() + "-effect"));
+        this.effectThreads = new BoundedExecutor(threads, MAX_EFFECTS);
         this.elections = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(role.label() + "-candidacy"));
         this.backoff = new Backoff(spec.clock());
     }
@@ -277,7 +285,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
     private synchronized CompletableFuture<Optional<Coordination.LeaderHint>> lookUpLeader() {
         if (lookUp.isDone()) {
             try {
-                lookUp = CompletableFuture.supplyAsync(() -> coordination.leader(role), effectThreads)
+                lookUp = CompletableFuture.supplyAsync(() -> coordination.leader(role), threads)
                         .exceptionally(failed -> Optional.empty());
             } catch (RejectedExecutionException e) {
                 LOG.debug("the {} is closed", role, e);
@@ -334,6 +342,6 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         if (before != null) {
             before.loop().close();
         }
-        effectThreads.shutdownNow();
+        threads.shutdownNow();
     }
 }

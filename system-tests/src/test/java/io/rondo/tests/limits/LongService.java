@@ -2,18 +2,33 @@ package io.rondo.tests.limits;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.rondo.api.Args;
+import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.client.Rondo;
+import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.engine.planner.JobClassLoader;
 import io.rondo.jdbc.Jdbc;
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import javax.management.JMException;
@@ -26,6 +41,12 @@ import javax.management.ObjectName;
 final class LongService {
     private static final int MIN_FIRST_JOBS = 10;
     private static final int HISTORY_JOBS = 200;
+    private static final int MAX_CALLERS = 8;
+    private static final int JOBS_PER_CALLER = 100;
+    private static final String IDS = "ids.txt";
+
+    /** Every job loads and registers the driver. A query costs several such jobs, so only one in so many makes one. */
+    private static final int QUERY_EVERY = 10;
 
     /** Finished jobs in memory, which would otherwise follow the machine's speed. */
     private static final int KEPT_JOBS = 40;
@@ -43,9 +64,10 @@ final class LongService {
 
         @Override
         public void define(Plan plan, Args args) {
-            plan.read(Jdbc.database(args.get(0)).rows("things", "id", Row.class))
-                    .map(Export::remember)
-                    .write(Text.values("out"));
+            Dataset<Long, Row> rows = args.get(0).equals(IDS)
+                    ? plan.read(Text.lines(IDS)).map(line -> new Row(Long.parseLong(line)))
+                    : plan.read(Jdbc.database(args.get(0)).rows("things", "id", Row.class));
+            rows.map(Export::remember).write(Text.values(args.get(1)));
         }
 
         private static long remember(Row row) {
@@ -103,15 +125,20 @@ final class LongService {
     public static void main(String[] args) throws Exception {
         int jobs = Integer.parseInt(args[1]);
         int firstJobs = Math.max(MIN_FIRST_JOBS, jobs / 10);
+        int callers = Math.min(MAX_CALLERS, 1 + jobs / JOBS_PER_CALLER);
         int roomInHistory = Math.max(0, Math.min(jobs, HISTORY_JOBS) - firstJobs);
-        try (Rondo rondo = Rondo.embedded(Map.of("rondo.keep-jobs", Integer.toString(KEPT_JOBS)))) {
+        Files.writeString(Path.of(IDS), "1\n");
+        try (URLClassLoader jar = new JobClassLoader(List.of(programJar()), LongService.class.getClassLoader());
+                Rondo rondo = Rondo.embedded(Map.of("rondo.keep-jobs", Integer.toString(KEPT_JOBS)))) {
+            Class<? extends Program> program =
+                    jar.loadClass(Export.class.getName()).asSubclass(Program.class);
             objects(); // loads classes
-            run(rondo, args[0], firstJobs);
+            run(rondo, program, args[0], firstJobs, callers);
             Use first = settled();
             String firstObjects = objects();
             System.out.println("after " + firstJobs + " jobs: " + first);
 
-            run(rondo, args[0], jobs - firstJobs);
+            run(rondo, program, args[0], jobs - firstJobs, callers);
             Use last = settled();
             for (long end = System.nanoTime() + SETTLING.toNanos();
                     !last.isAbout(first, roomInHistory) && System.nanoTime() < end; ) {
@@ -147,14 +174,44 @@ final class LongService {
         return use;
     }
 
-    private static void run(Rondo rondo, String url, int jobs) throws Exception {
-        Path driver = Path.of(Class.forName("org.postgresql.Driver")
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        for (int i = 0; i < jobs; i++) {
-            rondo.job(Export.class, url).jars(driver).overwrite().submit().await();
+    /** Each job would otherwise list and digest all classes of these tests. */
+    private static URL programJar() throws Exception {
+        SortedMap<String, Path> classes = ReproducibleJar.filesOf(location(LongService.class));
+        classes.keySet().removeIf(name -> !name.contains(LongService.class.getSimpleName()));
+        Path jar = Path.of("export.jar");
+        ReproducibleJar.write(classes, jar);
+        return jar.toUri().toURL();
+    }
+
+    private static Path location(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private static void run(Rondo rondo, Class<? extends Program> program, String url, int jobs, int callers)
+            throws Exception {
+        Path driver = location(Class.forName("org.postgresql.Driver"));
+        AtomicInteger begun = new AtomicInteger();
+        List<Callable<Void>> loops = new ArrayList<>();
+        for (int caller = 0; caller < callers; caller++) {
+            String output = "out-" + caller;
+            loops.add(() -> {
+                for (int i; (i = begun.getAndIncrement()) < jobs; ) {
+                    rondo.job(program, i % QUERY_EVERY == 0 ? url : IDS, output)
+                            .jars(driver)
+                            .overwrite()
+                            .submit()
+                            .await();
+                }
+                return null;
+            });
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(callers);
+        try {
+            for (Future<Void> loop : threads.invokeAll(loops)) {
+                loop.get();
+            }
+        } finally {
+            threads.shutdown();
         }
     }
 }

@@ -35,6 +35,8 @@ final class OpenFiles implements AutoCloseable {
     /** Whether {@link #keepOpen} will run. */
     private boolean waiting;
 
+    private CompletableFuture<Boolean> timer = new CompletableFuture<>();
+
     OpenFiles(Consumer<NamespaceRequest> namespace, Duration period) {
         this.namespace = namespace;
         this.period = period;
@@ -56,8 +58,13 @@ final class OpenFiles implements AutoCloseable {
     private void waitIfNeeded() {
         if (!waiting && !files.isEmpty()) {
             waiting = true;
-            CompletableFuture.delayedExecutor(period.toNanos(), TimeUnit.NANOSECONDS, THREAD)
-                    .execute(this::keepOpen);
+            timer = new CompletableFuture<>();
+            timer.thenAccept(due -> {
+                if (due) {
+                    THREAD.execute(this::keepOpen);
+                }
+            });
+            timer.completeOnTimeout(true, period.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -89,5 +96,6 @@ final class OpenFiles implements AutoCloseable {
     @Override
     public synchronized void close() {
         files.clear();
+        timer.complete(false); // it would keep the whole client
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.dfs.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
@@ -13,6 +14,7 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -47,6 +49,17 @@ class OpenFilesTest {
             throw RondoException.user("writer-replaced", "gone");
         }
         return new NamespaceReply.Done(true);
+    }
+
+    @Test
+    void noTimerKeepsAClosedClient() {
+        OpenFiles open = new OpenFiles(asked::add, OpenFiles.PERIOD);
+        open.add(file(7));
+        open.close();
+        WeakReference<OpenFiles> closed = new WeakReference<>(open);
+        open = null;
+        System.gc();
+        assertNull(closed.get());
     }
 
     @Test

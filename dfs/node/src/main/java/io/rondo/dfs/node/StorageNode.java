@@ -80,7 +80,7 @@ public final class StorageNode implements AutoCloseable {
                 Clock.SYSTEM,
                 settings.repair().scrubRate(),
                 this::repair));
-        EndedTransactions endedTransactions = new EndedTransactions();
+        EndedTransactions endedTransactions = new EndedTransactions(settings.remembered());
         ChunkService chunkService = new ChunkService(
                 store,
                 (chunk, ownersVersion) -> {
@@ -108,11 +108,12 @@ public final class StorageNode implements AutoCloseable {
         NamespaceServer namespace = new NamespaceServer(
                 coordination,
                 new NamespaceSettings(
-                        settings.replication(),
-                        settings.deadAfter().toMillis(),
-                        access.certificates().isPresent() ? "" : System.getProperty("user.name"),
-                        settings.trash().toMillis(),
-                        true));
+                                settings.replication(),
+                                settings.deadAfter().toMillis(),
+                                access.certificates().isPresent() ? "" : System.getProperty("user.name"),
+                                settings.trash().toMillis(),
+                                true)
+                        .remembering(settings.remembered()));
         RpcServices services = namespace
                 .bind(access, tokenKeys)
                 .on(

@@ -13,7 +13,8 @@ import java.util.List;
  * The settings of one storage node. {@code data} are its directories, each meant to be on a disk of its own. {@code
  * host} is compared with clients' hosts to find near replicas. {@code deadAfter} and {@code trash} are used while this
  * node is the namespace leader: how long a node may be silent before its chunks are replicated again, and how long
- * removed files are kept.
+ * removed files are kept. {@code remembered} lowers the number of replies and of ended transactions that are kept to
+ * recognise late messages.
  */
 public record StorageNodeSettings(
         List<Path> data,
@@ -28,9 +29,42 @@ public record StorageNodeSettings(
         boolean sync,
         Duration deadAfter,
         Duration trash,
-        RepairSettings repair) {
+        RepairSettings repair,
+        int remembered) {
     /** Longest time between two repair rounds of a storage node. */
     private static final Duration MAX_REPAIR_ROUND = Duration.ofSeconds(10);
+
+    /** Settings that remember the usual number. */
+    public StorageNodeSettings(
+            List<Path> data,
+            DiskOperations disk,
+            Address bind,
+            String host,
+            String rack,
+            double weight,
+            int replication,
+            int writeQuorum,
+            long diskReserve,
+            boolean sync,
+            Duration deadAfter,
+            Duration trash,
+            RepairSettings repair) {
+        this(
+                data,
+                disk,
+                bind,
+                host,
+                rack,
+                weight,
+                replication,
+                writeQuorum,
+                diskReserve,
+                sync,
+                deadAfter,
+                trash,
+                repair,
+                Integer.MAX_VALUE);
+    }
 
     /** @param nodes number of storage nodes, if known; replication is not higher */
     public static StorageNodeSettings of(Settings settings, List<Path> data, Address bind, String host, int nodes) {
@@ -69,7 +103,27 @@ public record StorageNodeSettings(
                 false,
                 deadAfter,
                 trash,
-                repair);
+                repair,
+                remembered);
+    }
+
+    /** A copy for a node whose clients are all in its process, where no message is long on its way. */
+    public StorageNodeSettings remembering(int most) {
+        return new StorageNodeSettings(
+                data,
+                disk,
+                bind,
+                host,
+                rack,
+                weight,
+                replication,
+                writeQuorum,
+                diskReserve,
+                sync,
+                deadAfter,
+                trash,
+                repair,
+                most);
     }
 
     /** A copy with other directories and disk operations. */
@@ -87,6 +141,7 @@ public record StorageNodeSettings(
                 sync,
                 deadAfter,
                 trash,
-                repair);
+                repair,
+                remembered);
     }
 }

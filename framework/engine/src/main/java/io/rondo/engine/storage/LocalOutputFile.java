@@ -2,6 +2,7 @@ package io.rondo.engine.storage;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +20,9 @@ import java.util.concurrent.Executors;
  */
 final class LocalOutputFile implements OutputFile {
     private static final long FORCE_BYTES = 8 << 20;
-    private static final Executor FORCING = Executors.newCachedThreadPool(new DaemonThreads("output-force"));
+    private static final int MAX_FORCING = 64;
+    private static final Executor FORCING =
+            new BoundedExecutor(Executors.newCachedThreadPool(new DaemonThreads("output-force")), MAX_FORCING);
 
     private final Path path;
     private final FileChannel channel;

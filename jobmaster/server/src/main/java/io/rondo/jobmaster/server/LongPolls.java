@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -41,7 +42,9 @@ final class LongPolls {
         waiting.compute(key, (name, others) -> with(others, request));
         request.answer.whenComplete(
                 (answer, failure) -> waiting.computeIfPresent(key, (name, all) -> without(all, request)));
-        timer.schedule(request::timeUp, Math.max(0, Math.min(MAX_MILLIS, millis)), TimeUnit.MILLISECONDS);
+        Future<?> timeout =
+                timer.schedule(request::timeUp, Math.max(0, Math.min(MAX_MILLIS, millis)), TimeUnit.MILLISECONDS);
+        request.answer.whenComplete((answer, failure) -> timeout.cancel(false)); // it would keep the answer
         request.ask();
         return request.answer;
     }

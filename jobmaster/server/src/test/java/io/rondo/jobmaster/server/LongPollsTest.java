@@ -9,13 +9,12 @@ import io.rondo.base.error.RondoException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LongPollsTest {
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final LongPolls polls = new LongPolls(timer);
     private final Queue<CompletableFuture<Integer>> queries = new ArrayDeque<>();
 
@@ -33,6 +32,14 @@ class LongPollsTest {
                     return query;
                 },
                 answer -> answer > 0);
+    }
+
+    @Test
+    void anAnswerCancelsItsTimer() {
+        ask();
+        queries.remove().complete(7);
+        timer.purge();
+        assertEquals(0, timer.getQueue().size());
     }
 
     @Test

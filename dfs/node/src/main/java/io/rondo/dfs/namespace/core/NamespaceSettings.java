@@ -9,6 +9,7 @@ package io.rondo.dfs.namespace.core;
  * @param trashMillis how long deleted files stay in the users' trash; 0 if there is no trash
  * @param awaitNodes whether to refuse requests until a storage node has reported its cluster
  * @param cachedReplies how many replies are kept for clients without sessions
+ * @param endedTransactions how many transactions are known to be over, so that their late reservations are refused
  */
 public record NamespaceSettings(
         int replication,
@@ -16,7 +17,20 @@ public record NamespaceSettings(
         String superuser,
         long trashMillis,
         boolean awaitNodes,
-        int cachedReplies) {
+        int cachedReplies,
+        int endedTransactions) {
+    private static final int ENDED_TRANSACTIONS = 10_000;
+
+    public NamespaceSettings(
+            int replication,
+            long deadAfterMillis,
+            String superuser,
+            long trashMillis,
+            boolean awaitNodes,
+            int cachedReplies) {
+        this(replication, deadAfterMillis, superuser, trashMillis, awaitNodes, cachedReplies, ENDED_TRANSACTIONS);
+    }
+
     public NamespaceSettings(
             int replication, long deadAfterMillis, String superuser, long trashMillis, boolean awaitNodes) {
         this(replication, deadAfterMillis, superuser, trashMillis, awaitNodes, RetryCache.MAX);
@@ -30,5 +44,17 @@ public record NamespaceSettings(
     /** Without trash. */
     public NamespaceSettings(int replication, long deadAfterMillis, String superuser) {
         this(replication, deadAfterMillis, superuser, 0, false);
+    }
+
+    /** A copy that keeps at most so many replies, and so many ended transactions. */
+    public NamespaceSettings remembering(int most) {
+        return new NamespaceSettings(
+                replication,
+                deadAfterMillis,
+                superuser,
+                trashMillis,
+                awaitNodes,
+                Math.min(cachedReplies, most),
+                Math.min(endedTransactions, most));
     }
 }

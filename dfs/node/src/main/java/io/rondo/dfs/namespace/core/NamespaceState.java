@@ -56,8 +56,6 @@ import java.util.function.BiConsumer;
  * throws, and {@link #rollback} undoes what it had changed.
  */
 final class NamespaceState {
-    private static final int MAX_ENDED_TRANSACTIONS = 10_000;
-
     /** More inodes than any record makes. */
     private static final long MAX_INODES_IN_RECORD = 1L << 30;
 
@@ -69,7 +67,7 @@ final class NamespaceState {
     final NamespaceTree tree = new NamespaceTree(log);
     final StateMap<String, Transaction> transactions = new StateMap<>(log);
     /** The last transactions that are over and of which nothing else is kept. */
-    final RecentMap<Boolean> endedTransactions = new RecentMap<>(log, MAX_ENDED_TRANSACTIONS);
+    final RecentMap<Boolean> endedTransactions;
 
     final DeleteOrderLog deleteOrders = new DeleteOrderLog(log);
     final ChunkRetention chunkRetention = new ChunkRetention(log, deleteOrders, tree.snapshots(), transactions);
@@ -85,6 +83,7 @@ final class NamespaceState {
     private final TransactionChanges transactionChanges;
 
     NamespaceState(NamespaceSettings settings) {
+        this.endedTransactions = new RecentMap<>(log, settings.endedTransactions());
         this.retryCache = new RetryCache(log, settings.cachedReplies());
         this.nodes = new StorageNodes(log, settings.replication());
         this.transactionChanges = new TransactionChanges(this);

@@ -14,10 +14,20 @@ public final class EndedTransactions {
     private static final int MAX = 10_000;
 
     private final Set<String> writerIds = new LinkedHashSet<>();
+    private final int maxSize;
+
+    public EndedTransactions() {
+        this(MAX);
+    }
+
+    /** @param most lowers the number that are remembered */
+    public EndedTransactions(int most) {
+        this.maxSize = Math.min(MAX, most);
+    }
 
     synchronized void add(String writerId) {
         writerIds.add(writerId);
-        if (writerIds.size() > MAX) {
+        if (writerIds.size() > maxSize) {
             writerIds.remove(writerIds.iterator().next());
         }
     }

@@ -1,5 +1,6 @@
 package io.rondo.dfs.namespace.core;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.dfs.model.ChunkId;
@@ -68,6 +69,26 @@ class NamespaceGrowthTest {
             executed =
                     orders.isEmpty() ? executed : orders.get(orders.size() - 1).number();
         } while (!orders.isEmpty());
+    }
+
+    @Test
+    void aShortMemoryIsFullAfterAFewJobs() {
+        NamespaceCore small = new NamespaceCore(1, new NamespaceSettings(1, 60_000).remembering(5));
+        List<Integer> bytes = new ArrayList<>();
+        long done = 0;
+        for (int job = 1_000; job < 1_400; job++) {
+            NamespaceCores.ask(small, new NamespaceRequest.MakeDirectories("m" + job, "/d", "me"), now, journal);
+            NamespaceCores.ask(small, new NamespaceRequest.Delete("d" + job, "/d", false), now, journal);
+            NamespaceCores.ask(small, new NamespaceRequest.Finish("j" + job), now, journal);
+            NamespaceRequest.NodeHealth health = new NamespaceRequest.NodeHealth(0, 0, 0, 0, 0, "");
+            NamespaceRequest report = new NamespaceRequest.NodeReport(NODE, "c", false, done, 0, List.of(), health, 0);
+            for (NamespaceReply.DeleteOrder order :
+                    ((NamespaceReply.Orders) NamespaceCores.ask(small, report, now, journal)).orders()) {
+                done = order.number();
+            }
+            bytes.add(NamespaceCores.snapshot(small).length);
+        }
+        assertEquals(bytes.get(200), bytes.get(399));
     }
 
     @Test

@@ -2,12 +2,14 @@ package io.rondo.base.rpc;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * opened. Handlers run on threads of the network, not on the caller's, as they do over TCP.
  */
 public final class InProcessNetwork implements RpcNetwork {
+    private static final int MAX_HANDLERS = 64;
+
     private final Map<Integer, RpcServices> listeners = new ConcurrentHashMap<>();
     private final AtomicInteger lastPort = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("in-process"));
+
+    /** A deadline does not queue here, so that it also ends a call while all handlers hang. */
+    private final Executor handlers = new BoundedExecutor(threads, MAX_HANDLERS);
 
     @Override
     public RpcServer serve(Address bind, RpcServices services) {
@@ -64,7 +71,7 @@ public final class InProcessNetwork implements RpcNetwork {
                     RondoException.retryable(ErrorCode.UNREACHABLE, "Nothing listens at " + peer + "."));
             return reply;
         }
-        threads.execute(() -> handle(services, method, request, stamp, reply));
+        handlers.execute(() -> handle(services, method, request, stamp, reply));
         failAfter(deadline, reply, method, peer);
         return reply;
     }
