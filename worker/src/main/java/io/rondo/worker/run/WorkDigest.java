@@ -1,5 +1,6 @@
 package io.rondo.worker.run;
 
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -29,9 +30,9 @@ final class WorkDigest {
     static String of(JobSubmission submission, List<InputSplit> splits) {
         Set<String> parts = new TreeSet<>();
         parts.add("program " + submission.code().programClass());
-        List<String> arguments = submission.code().arguments();
+        List<String> arguments = withoutPasswords(submission.code());
         for (int i = 0; i < arguments.size(); i++) {
-            parts.add("argument " + i + " " + withoutPassword(arguments.get(i)));
+            parts.add("argument " + i + " " + arguments.get(i));
         }
         for (Map.Entry<String, String> setting : submission.settings().entrySet()) {
             String key = setting.getKey();
@@ -80,7 +81,12 @@ final class WorkDigest {
     }
 
     /** A password could be guessed from its digest. Most arguments are plain paths, and need no search. */
-    private static String withoutPassword(String argument) {
-        return argument.contains("=") || argument.contains("@") ? Passwords.hiddenIn(argument) : argument;
+    private static List<String> withoutPasswords(ProgramCode code) {
+        for (String word : code.arguments()) {
+            if (word.startsWith("-") || word.contains(" ") || word.contains("=") || word.contains(":")) {
+                return code.shownArguments();
+            }
+        }
+        return code.arguments();
     }
 }

@@ -1,13 +1,23 @@
 package io.rondo.plan.io;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds what looks like a password in the arguments of jobs and the messages of other systems. */
 public final class Passwords {
+    private static final String NAME = "(?:password\\d?|passwd|pwd|passphrase|secret|token|credentials?|signature|\\bsig"
+            + "|(?:api|access|account|private|secret)[_.-]?key)";
+
     /** Systems differ in where a value ends, so all that follows the name is taken. */
-    private static final Pattern NAMED =
-            Pattern.compile("(?is)((?:password\\d?|passwd|pwd|passphrase|secret|token|credentials?|signature|\\bsig"
-                    + "|(?:api|access|account|private|secret)[_.-]?key)\\s*=).*");
+    private static final Pattern NAMED = Pattern.compile("(?is)(" + NAME + "\\s*=).*");
+
+    /** An option whose value is the next word. */
+    private static final Pattern OPTION = Pattern.compile("(?i)-[\\w.-]*" + NAME);
+
+    /** Within one word: an option and its value, or a member of JSON or YAML. */
+    private static final Pattern WITHIN_WORD = Pattern.compile("(?is)((?<!\\S)" + OPTION.pattern() + "\\s+|" + NAME
+            + "[\"']?\\s*:\\s*)(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*'|\\S+)");
 
     private static final Pattern BEFORE_HOST = Pattern.compile("(://[^/:@]*:|jdbc:oracle:\\w+:\\w+/)[^/]*@");
 
@@ -25,6 +35,17 @@ public final class Passwords {
      */
     public static String hiddenIn(String text) {
         return BEFORE_HOST.matcher(NAMED.matcher(text).replaceFirst("$1***")).replaceAll("$1***@");
+    }
+
+    /** The arguments with stars also for a word after an option such as {@code --password}, and for such members. */
+    public static List<String> hiddenInArguments(List<String> arguments) {
+        List<String> shown = new ArrayList<>();
+        boolean secret = false;
+        for (String word : arguments) {
+            shown.add(secret ? "***" : WITHIN_WORD.matcher(hiddenIn(word)).replaceAll("$1***"));
+            secret = OPTION.matcher(word).matches();
+        }
+        return List.copyOf(shown);
     }
 
     /** A setting's value without passwords, or only stars if its key suggests a secret. */

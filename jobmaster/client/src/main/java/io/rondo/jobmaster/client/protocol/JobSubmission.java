@@ -165,9 +165,9 @@ public record JobSubmission(
 
     /** The program's class, arguments and content-addressed jars. */
     public record ProgramCode(String programClass, List<String> arguments, List<Artifact> jars) {
-        /** The arguments for people to read: without the passwords of URLs, and of words like {@code password=…}. */
+        /** The arguments for people to read: without what looks like a password. */
         public List<String> shownArguments() {
-            return arguments.stream().map(Passwords::hiddenIn).toList();
+            return Passwords.hiddenInArguments(arguments);
         }
     }
 
