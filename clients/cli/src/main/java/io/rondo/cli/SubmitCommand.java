@@ -28,6 +28,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -103,15 +106,20 @@ public final class SubmitCommand extends Command {
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
         boolean spark = onSpark(line);
+        Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
         try (JobShutdownHook interruption = JobShutdownHook.guard(
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
                 ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"))) {
             interruption.cleansUp(packer::close);
-            return submit(line, spark, packer, interruption);
+            return submit(line, spark, packer, interruption, lastSteps::add);
+        } finally {
+            // Whoever sees this process killed runs it again, and only the record keeps that from appending twice.
+            lastSteps.forEach(Runnable::run);
         }
     }
 
-    private ExitCode submit(CommandLine line, boolean spark, ProgramPacker packer, JobShutdownHook interruption)
+    private ExitCode submit(
+            CommandLine line, boolean spark, ProgramPacker packer, JobShutdownHook interruption, Executor lastStep)
             throws Exception {
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
@@ -138,11 +146,11 @@ public final class SubmitCommand extends Command {
             Supplier<Engine> opening = () -> spark
                     ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
                     : ClusterEngine.connect(settings);
-            return submit(line, words(line, packer), job, settings, opening, interruption);
+            return submit(line, words(line, packer), job, settings, opening, interruption, lastStep);
         }
         try (Engine embedded = EmbeddedEngine.start(settings)) { // it starts while the program is compiled and checked
             interruption.connected(embedded, embedded::close);
-            return submit(line, words(line, packer), job, settings, () -> embedded, interruption);
+            return submit(line, words(line, packer), job, settings, () -> embedded, interruption, lastStep);
         }
     }
 
@@ -152,7 +160,8 @@ public final class SubmitCommand extends Command {
             Map<String, String> job,
             Settings settings,
             Supplier<Engine> engine,
-            JobShutdownHook interruption)
+            JobShutdownHook interruption,
+            Executor lastStep)
             throws Exception {
         try (URLClassLoader loader = LoadedProgram.classLoader(
                 words.classPath(), Thread.currentThread().getContextClassLoader())) {
@@ -177,6 +186,9 @@ public final class SubmitCommand extends Command {
                         onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
             }
             Engine opened = engine.get();
+            if (!workflow) { // which may run any number of jobs, and remove their outputs
+                opened.removeRecordsBy(lastStep);
+            }
             ReportingEngine reporting = new ReportingEngine(
                     workflow ? new RejectsByJob(opened) : opened,
                     interruption,

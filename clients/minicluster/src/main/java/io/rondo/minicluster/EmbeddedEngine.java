@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,7 @@ public final class EmbeddedEngine implements Engine {
     private final Outcomes outcomes = new Outcomes();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("outcomes"));
+    private volatile Executor lastStep = Runnable::run;
 
     private EmbeddedEngine(Settings settings) {
         this.settings = settings;
@@ -125,8 +127,13 @@ public final class EmbeddedEngine implements Engine {
     }
 
     @Override
+    public void removeRecordsBy(Executor lastStep) {
+        this.lastStep = lastStep;
+    }
+
+    @Override
     public PreparedJob prepare(JobRequest request) {
-        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM));
+        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)
                 .prepare(request.without(SettingKey.QUEUE), start); // it has no named queues
         return new PreparedJob(

@@ -26,6 +26,7 @@ import io.rondo.worker.run.RunStart;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** Runs jobs in one application of Spark, whose driver is this process. Closing it kills its jobs. */
 public final class SparkEngine implements Engine {
@@ -35,6 +36,7 @@ public final class SparkEngine implements Engine {
     private final SparkDriver driver = SparkDriver.start();
     private final Map<String, JobWatch> jobs = new LinkedHashMap<>();
     private long started;
+    private volatile Executor lastStep = Runnable::run;
 
     private SparkEngine(Settings settings) {
         this.settings = settings;
@@ -75,8 +77,13 @@ public final class SparkEngine implements Engine {
     }
 
     @Override
+    public void removeRecordsBy(Executor lastStep) {
+        this.lastStep = lastStep;
+    }
+
+    @Override
     public PreparedJob prepare(JobRequest request) {
-        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM));
+        RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
         PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()), start);
         JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true));
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {

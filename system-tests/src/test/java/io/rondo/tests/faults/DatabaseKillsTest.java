@@ -2,8 +2,6 @@ package io.rondo.tests.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +33,7 @@ class DatabaseKillsTest {
     @Test
     void onceAJobIsOverRowsAndFilesAreBothThereOrNeither() throws Exception {
         System.out.println("seed " + SEED);
-        String classPath = classPathOfJars();
+        String classPath = ClassPaths.ofJars(directory);
         Path archive = directory.resolve("classes.jsa");
         int points;
         try (KillRounds first = new KillRounds(directory.resolve("rehearsal"), classPath)) {
@@ -61,25 +58,6 @@ class DatabaseKillsTest {
         long passed = rounds.stream().filter(KillRounds.Round::right).count();
         FaultsPage.publish("xa-kills", rounds.size() + " kills", passed + " passed", report(rounds));
         assertEquals(List.of(), rounds.stream().filter(round -> !round.right()).toList());
-    }
-
-    /** The JVM archives no classes from directories. */
-    private String classPathOfJars() {
-        List<String> jars = new ArrayList<>();
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            if (!entry.isEmpty() && Files.isDirectory(Path.of(entry))) {
-                String jar = directory.resolve(jars.size() + ".jar").toString();
-                assertEquals(
-                        0,
-                        ToolProvider.findFirst("jar")
-                                .orElseThrow()
-                                .run(System.out, System.err, "c0Mf", jar, "-C", entry, "."));
-                jars.add(jar);
-            } else if (entry.endsWith(".jar")) {
-                jars.add(entry);
-            }
-        }
-        return String.join(File.pathSeparator, jars);
     }
 
     private static String report(List<KillRounds.Round> rounds) {

@@ -8,12 +8,14 @@ import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Text;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.cli.SubmitCommand;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.postgres.Postgres;
+import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,6 +74,18 @@ final class DoomedRuns {
         }
     }
 
+    /** Takes the arguments of {@code bin/submit}, and stops for ever before it removes its run's record. */
+    static final class Submit {
+        private Submit() {}
+
+        public static void main(String[] args) {
+            Faults.under(listener(FaultPoint.RUN_ENDING.name()), () -> {
+                SubmitCommand.main(args);
+                return null;
+            });
+        }
+    }
+
     private static void runToTheEnd(String directory, String url, String name) {
         try (Rondo rondo = engine(directory)) {
             run(rondo, directory, url, name);
@@ -82,18 +96,19 @@ final class DoomedRuns {
     }
 
     private static Consumer<FaultPoint> listener(String when) {
+        PrintStream out = System.out; // a command with --json replaces it
         if (when.matches("\\d+")) {
             AtomicInteger left = new AtomicInteger(Integer.parseInt(when));
             return point -> {
                 if (isOfJob(point) && left.getAndDecrement() == 0) {
-                    System.out.println(REACHED);
+                    out.println(REACHED);
                 }
             };
         }
         AtomicBoolean stopped = new AtomicBoolean();
         return point -> {
             if (point == FaultPoint.valueOf(when) && !stopped.getAndSet(true)) {
-                System.out.println(REACHED);
+                out.println(REACHED);
             }
             if (stopped.get() && isOfJob(point)) {
                 new Semaphore(0).acquireUninterruptibly();

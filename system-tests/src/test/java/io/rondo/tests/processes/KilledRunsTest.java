@@ -11,11 +11,16 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
 import io.rondo.testing.fault.Faults;
+import io.rondo.testing.fault.KillTally;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.commands.Commands;
+import io.rondo.tests.faults.ClassPaths;
+import io.rondo.tests.faults.FaultsPage;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +33,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledRunsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int KILLS = Integer.getInteger("rondo.kills", 2);
+    private static final int KILLS_WORTH_AN_ARCHIVE = 10;
     private static final int MAX_DELAY_NANOS = 10_000_000;
 
     private static Postgres server;
@@ -56,6 +68,7 @@ class KilledRunsTest {
 
     private Rondo rondo;
     private Process doomed;
+    private List<String> classOptions = List.of("-cp", System.getProperty("java.class.path"));
 
     @BeforeAll
     static void startServer() throws Exception {
@@ -144,16 +157,105 @@ class KilledRunsTest {
                 () -> DoomedRuns.engine(directory.toString()))) {
             DoomedRuns.run(counted, directory.toString(), url, table("rehearsal"));
         }
+        if (KILLS >= KILLS_WORTH_AN_ARCHIVE) {
+            archiveClasses();
+        }
         Random random = new Random(SEED);
+        KillTally tally = new KillTally();
         for (int i = 0; i < KILLS; i++) {
             String name = table("random_" + i);
             startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
             LockSupport.parkNanos(random.nextInt(MAX_DELAY_NANOS));
             kill();
-            String end = end(rondo, name);
-            assertTrue(end.matches("succeeded|output-exists"), end + ", seed " + SEED); // it may have ended in time
+            String expected = tally.count(directory.resolve(name).resolve("one/a b"));
+            assertEquals(expected, end(rondo, name), name + ", seed " + SEED);
             assertOnce(name);
         }
+        FaultsPage.publish("run-kills", KILLS + " kills", KILLS + " passed: " + tally, """
+                # A job without a cluster, killed and run again
+
+                The job writes two directories and a PostgreSQL table. Its process gets `kill -9` up to 10 ms after a random
+                fault point. After the next run each output must be there once, with no hidden file, staging table or
+                prepared transaction left behind.
+
+                Of %d killed runs: %s.""".formatted(KILLS, tally));
+    }
+
+    private void archiveClasses() throws Exception {
+        String jars = ClassPaths.ofJars(directory);
+        Path archive = directory.resolve("classes.jsa");
+        classOptions = List.of("-cp", jars, "-XX:ArchiveClassesAtExit=" + archive);
+        start(List.of(table("archived") + ":0")).transferTo(Writer.nullWriter());
+        assertEquals(0, doomed.waitFor());
+        classOptions = List.of("-cp", jars, "-XX:SharedArchiveFile=" + archive);
+    }
+
+    @Test
+    void aCommandThatIsKilledAfterPrintingItsResultDoesNotAppendAgain() throws Exception {
+        String name = table("table_printed");
+        String arguments = submission(directory.toString(), name);
+        BufferedReader lines = start(DoomedRuns.Submit.class, List.of(("--json " + arguments).split(" ")));
+        String result = lines.readLine();
+        assertTrue(String.valueOf(result).contains("SUCCEEDED"), result + Files.readString(directory.resolve("log")));
+        assertEquals(DoomedRuns.REACHED, lines.readLine());
+        kill();
+        Commands.run(0, "submit " + arguments);
+        assertOnce(name);
+    }
+
+    /** The arguments of {@code bin/submit}. The job's class is on the class path, so its jar is empty. */
+    private String submission(String root, String name) throws IOException {
+        Path jar = directory.resolve("job.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        return String.join(
+                " ",
+                "-Drondo.run-directory=" + root + "/runs",
+                jar.toString(),
+                DoomedRuns.Job.class.getName(),
+                root,
+                url,
+                name);
+    }
+
+    @Test
+    void runsOnHdfsAreRecoveredOnceTheirHeartbeatsAreOld(@TempDir File data) throws Exception {
+        try (MiniDFSCluster hdfs = new MiniDFSCluster.Builder(new Configuration(), data).build()) {
+            String root = hdfs.getURI().toString();
+            FileSystem files = hdfs.getFileSystem();
+            BufferedReader lines = start(
+                    DoomedRuns.class,
+                    List.of(
+                            root,
+                            url,
+                            table("hdfs_undone") + ":RUN_DECIDING",
+                            table("hdfs_finished") + ":OUTPUT_PUBLISHED"));
+            assertEquals(
+                    List.of(DoomedRuns.REACHED, DoomedRuns.REACHED),
+                    lines.lines().limit(2).toList());
+            kill();
+            for (FileStatus beat : glob(files, "/*/one/.*/alive-*")) {
+                files.rename(beat.getPath(), beat.getPath().suffix("0")); // in the future, however slow this test is
+            }
+            JobFailed early = assertThrows(JobFailed.class, () -> DoomedRuns.run(rondo, root, url, "hdfs_undone"));
+            assertEquals("output-reserved", early.code());
+            for (FileStatus beat : glob(files, "/*/one/.*/alive-*")) {
+                files.rename(beat.getPath(), beat.getPath().getParent().suffix("/alive-0"));
+            }
+
+            DoomedRuns.run(rondo, root, url, "hdfs_undone");
+            DoomedRuns.run(rondo, root, url, "hdfs_finished");
+            Commands.run(0, "submit " + submission(root, table("hdfs_command")));
+
+            for (String name : List.of("hdfs_undone", "hdfs_finished", "hdfs_command")) {
+                assertRowsOnce(name);
+                assertEquals(2, glob(files, "/" + name + "/*/*").length, "nothing is beside the outputs of " + name);
+                assertEquals(2, glob(files, "/" + name + "/*/*/part-m-00000").length, name);
+            }
+        }
+    }
+
+    private static FileStatus[] glob(FileSystem files, String pattern) throws IOException {
+        return files.globStatus(new org.apache.hadoop.fs.Path(pattern));
     }
 
     @Test
@@ -232,17 +334,22 @@ class KilledRunsTest {
     }
 
     private BufferedReader start(List<String> jobs) throws IOException {
+        return start(
+                DoomedRuns.class,
+                Stream.concat(Stream.of(directory.toString(), url), jobs.stream())
+                        .toList());
+    }
+
+    private BufferedReader start(Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
-                "-cp",
-                System.getProperty("java.class.path"),
-                DoomedRuns.class.getName(),
-                directory.toString(),
-                url));
-        command.addAll(jobs);
+                "-XX:-UsePerfData"));
+        command.addAll(classOptions);
+        command.add(main.getName());
+        command.addAll(arguments);
         doomed = new ProcessBuilder(command)
                 .redirectError(directory.resolve("log").toFile())
                 .start();
@@ -269,12 +376,16 @@ class KilledRunsTest {
         }
     }
 
-    private void assertOnce(String name) throws IOException {
-        String which = name + ", seed " + SEED;
+    private static void assertRowsOnce(String name) {
         assertEquals(
                 List.of(DoomedRuns.ROWS + " " + DoomedRuns.ROWS),
                 Postgres.sql(server.url(), "SELECT count(*) || ' ' || count(DISTINCT id) FROM " + name),
-                which);
+                name + ", seed " + SEED);
+    }
+
+    private void assertOnce(String name) throws IOException {
+        String which = name + ", seed " + SEED;
+        assertRowsOnce(name);
         if (!name.startsWith("table")) {
             Path a = directory.resolve(name).resolve("one/a b");
             Path b = directory.resolve(name).resolve("two/b");

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ final class Run {
     private final JobSubmission submission;
     private final String work;
     private final Map<Integer, RunRecord.SinkGroup> sinks;
+    private final Executor lastStep;
     private RunPlace place;
     private RunLog log;
     /** Null until it is written. */
@@ -33,11 +35,17 @@ final class Run {
     /** Whether its COMMIT may stand, or may have stood until a recovery removed the log. */
     private boolean mayHaveCommitted;
 
-    Run(RunSites sites, JobSubmission submission, String work, Map<Integer, RunRecord.SinkGroup> sinks) {
+    Run(
+            RunSites sites,
+            JobSubmission submission,
+            String work,
+            Map<Integer, RunRecord.SinkGroup> sinks,
+            Executor lastStep) {
         this.sites = sites;
         this.submission = submission;
         this.work = work;
         this.sinks = sinks;
+        this.lastStep = lastStep;
     }
 
     /**
@@ -143,9 +151,14 @@ final class Run {
      * @param succeeded whether the run reports a success, which no later run must then report as its own
      */
     void end(boolean cleaned, boolean succeeded) {
-        if (place == null) {
-            return;
+        if (succeeded) {
+            lastStep.execute(() -> leave(cleaned, true));
+        } else if (place != null) {
+            leave(cleaned, false);
         }
+    }
+
+    private void leave(boolean cleaned, boolean succeeded) {
         try (RunPlace held = place) {
             // A recovery that is under way needs the log, whatever this run thinks is done.
             if (!hasBegun() || log.isRemoved() || (cleaned && !log.isTakenOver())) {

@@ -12,6 +12,7 @@ import io.rondo.plan.graph.JobPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,13 +21,16 @@ public final class RunStart implements PlanningListener {
     private static final Logger LOG = LoggerFactory.getLogger(RunStart.class);
 
     private final RunSites sites;
+    private final Executor lastStep;
     private final Recovery recovery;
     private Map<Integer, RunRecord.SinkGroup> sinks;
     private List<Recovered> finished;
     private List<InputSplit> splits;
 
-    public RunStart(RunSites sites) {
+    /** @param lastStep takes the step after which a job that has succeeded is a new one */
+    public RunStart(RunSites sites, Executor lastStep) {
         this.sites = sites;
+        this.lastStep = lastStep;
         this.recovery = new Recovery(sites, recovered -> {
             if (recovered.outcome() != Recovered.Outcome.RUNNING) {
                 LOG.warn("{}", recovered.text());
@@ -54,7 +58,12 @@ public final class RunStart implements PlanningListener {
      */
     public Optional<JobStatus> done(JobSubmission submission) {
         Optional<JobStatus> done = repeated(submission);
-        recovery.forgetFinished(); // no sooner: if planning fails, the next try must still find the commit
+        // No sooner: if planning fails, the next try must still find the commit.
+        if (done.isPresent()) {
+            lastStep.execute(recovery::forgetFinished);
+        } else {
+            recovery.forgetFinished();
+        }
         return done;
     }
 
@@ -96,6 +105,6 @@ public final class RunStart implements PlanningListener {
     }
 
     Run run(JobSubmission submission) {
-        return new Run(sites, submission, WorkDigest.of(submission, splits), sinks);
+        return new Run(sites, submission, WorkDigest.of(submission, splits), sinks, lastStep);
     }
 }

@@ -1,11 +1,11 @@
 package io.rondo.worker.run;
 
-import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.io.Passwords;
 import java.io.IOException;

@@ -374,6 +374,24 @@ class RecoveryTest {
     }
 
     @Test
+    void aPasswordAfterItsOptionIsNeitherRecordedNorDigested() throws IOException {
+        dieAfterDecision("ledger --password hunter2");
+        for (Optional<byte[]> content : world.files.values()) {
+            assertFalse(new String(content.orElse(new byte[0]), StandardCharsets.ISO_8859_1).contains("hunter2"));
+        }
+        world.process().run("ledger --password changed", false);
+        assertOnce(world, "ledger", "");
+    }
+
+    @Test
+    void aSuccessThatNobodyHasLearnedOfIsNotRepeated() throws IOException {
+        dieAfterDecision("ledger");
+        world.process().dyingBeforeExit().run("ledger", false);
+        world.process().run("ledger", false);
+        assertOnce(world, "ledger", "");
+    }
+
+    @Test
     void aCommitOutlastsARunWhosePlanningFails() throws IOException {
         dieAfterDecision("ledger");
         world.planningFails = true;

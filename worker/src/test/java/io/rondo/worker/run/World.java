@@ -41,6 +41,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 
 /** Files, a ledger as a sink, and a clock, on which runs take their steps one after the other. */
 final class World implements Clock {
@@ -73,11 +74,14 @@ final class World implements Clock {
         }
     }
 
-    /** Each argument is a directory or the word ledger. */
+    /** The first argument lists directories and the word ledger. */
     static final class Job implements Program {
         @Override
         public void define(Plan plan, Args args) {
             Dataset<Long, Long> numbers = plan.read(Range.of(1, 1)).mapWithKey((number, nothing) -> number);
+            for (int i = 1; i < args.size(); i++) {
+                args.get(i); // an unused argument would be refused
+            }
             for (String output : args.get(0).split(",")) {
                 if (output.equals("ledger")) {
                     numbers.write(new Ledger(CURRENT.get()));
@@ -149,6 +153,7 @@ final class World implements Clock {
         private final RunSites sites = new RunSites(uri -> storage, SETTINGS, World.this);
         private int changesLeft;
         private Runnable beforeChange = () -> {};
+        private Executor lastStep = Runnable::run;
         private JobSubmission submission;
         private DriverCommit commit;
 
@@ -169,6 +174,12 @@ final class World implements Clock {
 
         void dieAfter(int changes) {
             changesLeft = changes;
+        }
+
+        /** The process dies after its job's end, before it has told anybody. */
+        Runner dyingBeforeExit() {
+            lastStep = step -> {};
+            return this;
         }
 
         void beforeEachChange(Runnable action) {
@@ -199,8 +210,9 @@ final class World implements Clock {
         <T> T planned(String outputs, boolean overwrite, Sequel<T> sequel) throws IOException {
             CURRENT.set(this);
             try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
-                JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), Map.of(), SETTINGS, overwrite);
-                RunStart start = new RunStart(sites);
+                JobRequest request =
+                        JobRequest.of(program, List.of(outputs.split(" ")), List.of(), Map.of(), SETTINGS, overwrite);
+                RunStart start = new RunStart(sites, lastStep);
                 PlannedJob job =
                         new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
                 if (planningFails) {

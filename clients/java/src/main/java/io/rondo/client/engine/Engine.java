@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.storage.Storage;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -49,6 +50,13 @@ public interface Engine extends AutoCloseable {
 
     /** Asks for a job's abort, and does not wait for it. Has no effect on a job that has ended. */
     void kill(String job, String reason);
+
+    /**
+     * A job without a cluster that has succeeded removes its run's record last. Until then the same job, after a crash,
+     * succeeds without running. This gives that step of later jobs to an executor, which may take it after {@link
+     * #close}.
+     */
+    default void removeRecordsBy(Executor lastStep) {}
 
     /** Makes a directory in which tasks can write and read. */
     TemporaryDirectory temporaryDirectory();

@@ -5,6 +5,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.plan.storage.Storage;
+import java.util.concurrent.Executor;
 
 /** Passes all calls on to another engine. Subclasses add to some of them. */
 public abstract class ForwardingEngine implements Engine {
@@ -47,6 +48,11 @@ public abstract class ForwardingEngine implements Engine {
     @Override
     public void kill(String job, String reason) {
         engine.kill(job, reason);
+    }
+
+    @Override
+    public void removeRecordsBy(Executor lastStep) {
+        engine.removeRecordsBy(lastStep);
     }
 
     @Override

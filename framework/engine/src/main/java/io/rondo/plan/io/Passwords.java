@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 
 /** Finds what looks like a password in the arguments of jobs and the messages of other systems. */
 public final class Passwords {
-    private static final String NAME = "(?:password\\d?|passwd|pwd|passphrase|secret|token|credentials?|signature|\\bsig"
-            + "|(?:api|access|account|private|secret)[_.-]?key)";
+    private static final String NAME =
+            "(?:password\\d?|passwd|pwd|passphrase|secret|token|credentials?|signature|\\bsig"
+                    + "|(?:api|access|account|private|secret)[_.-]?key)";
 
     /** Systems differ in where a value ends, so all that follows the name is taken. */
     private static final Pattern NAMED = Pattern.compile("(?is)(" + NAME + "\\s*=).*");

@@ -2,8 +2,8 @@ package io.rondo.plan.io;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +38,8 @@ class PasswordsTest {
                 "--password=%s|out"
             })
     void secretsOfArgumentsBecomeStars(String form) {
-        assertEquals(words(form.replace("%s", "***")), Passwords.hiddenInArguments(words(form.replace("%s", "hunter2"))));
+        assertEquals(
+                words(form.replace("%s", "***")), Passwords.hiddenInArguments(words(form.replace("%s", "hunter2"))));
     }
 
     @Test

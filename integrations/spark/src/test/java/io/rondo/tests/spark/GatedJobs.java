@@ -30,7 +30,8 @@ import java.util.concurrent.Future;
  * name and two outputs in the directory of that name, and adds how it has ended to {@code NAME/ends}.
  *
  * <p>The driver takes each step for one output after the other. Sinks between the outputs stop it for ever where a file
- * such as {@code NAME/stop-publish-2} says so, and rename that file to {@code stopped}.
+ * such as {@code NAME/stop-publish-2} says so, and rename that file to {@code stopped}. Each step that they
+ * reach leaves a file such as {@code NAME/at-publish-2}.
  */
 final class GatedJobs implements Workflow {
     static final int ROWS = 100;
@@ -88,7 +89,7 @@ final class GatedJobs implements Workflow {
         }
 
         private void pass(String step) throws IOException, InterruptedException {
-            Files.write(Path.of(directory, "begun"), new byte[0]);
+            Files.write(Path.of(directory, "at-" + step + "-" + position), new byte[0]);
             Path stop = Path.of(directory, "stop-" + step + "-" + position);
             if (Files.exists(stop)) {
                 Files.move(stop, stop.resolveSibling("stopped"));

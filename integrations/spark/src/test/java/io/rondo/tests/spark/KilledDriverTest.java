@@ -3,15 +3,17 @@ package io.rondo.tests.spark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.testing.fault.KillTally;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,8 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledDriverTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int KILLS = Integer.getInteger("rondo.kills", 1);
-    /** About as long as the first job of a driver takes. */
-    private static final int JOB_MILLIS = 1_500;
+    /** About as long as the tasks of a driver's first job take. */
+    private static final int TASK_MILLIS = 1_000;
+    /** About as long as it takes from one gate of the commit to the next. */
+    private static final int STEP_MILLIS = 10;
+    /** So many jobs are run again at once. The server must have room for their prepared transactions. */
+    private static final int BATCH = 40;
 
     private static final List<String> STEPS = List.of(
             "reserve-0",
@@ -46,11 +52,17 @@ class KilledDriverTest {
     Path directory;
 
     private String url;
+    private List<String> javaOptions = List.of();
 
     @Test
     void theNextDriverLeavesEachOutputOnce() throws Exception {
         try (Postgres server = new Postgres()) {
+            server.kill();
+            server.start(BATCH + STEPS.size() + 2);
             url = server.url();
+            if (KILLS > STEPS.size()) {
+                archiveClasses();
+            }
             List<String> stepped = new ArrayList<>();
             for (String step : STEPS) {
                 String name = job(step.replace('-', '_'));
@@ -66,14 +78,16 @@ class KilledDriverTest {
             assertTrue(Postgres.leftovers(url).size() > STEPS.size() / 2, "the jobs were stopped in their commits");
             Random random = new Random(SEED);
             List<String> others = new ArrayList<>();
+            Map<String, String> expected = new HashMap<>();
+            KillTally tally = new KillTally();
             for (int i = 0; i < KILLS; i++) {
-                others.add(job("random_" + i));
-                try (SparkProcess spark = driver(List.of(others.get(i)))) {
-                    spark.killAt(directory.resolve(others.get(i)).resolve("begun"), random.nextInt(JOB_MILLIS));
-                }
-                Files.deleteIfExists(directory.resolve(others.get(i)).resolve("ends"));
-                if (i % STEPS.size() == STEPS.size() - 1) { // the server has room for few prepared transactions
+                String name = job("random_" + i);
+                others.add(name);
+                killAtRandom(name, random);
+                expected.put(name, tally.count(directory.resolve(name).resolve("out/a")));
+                if (i % BATCH == BATCH - 1) {
                     runAgain(Stream.concat(stepped.stream(), others.stream()).toList());
+                    System.out.println(tally);
                 }
             }
             runAgain(Stream.of(stepped, others, List.of(job("twice"), "twice"))
@@ -84,15 +98,40 @@ class KilledDriverTest {
                 assertEquals(List.of("succeeded"), ends(name), name);
                 assertOnce(name);
             }
-            for (String name : others) { // it may have ended before the kill
-                assertTrue(Set.of("succeeded", "output-exists").containsAll(ends(name)), name + ", seed " + SEED);
+            for (String name : others) {
+                assertEquals(List.of(expected.get(name)), ends(name), name + ", seed " + SEED);
                 assertOnce(name);
             }
             assertTrue(
                     String.join(" ", ends("twice")).matches("output-(reserved|exists) succeeded"), "" + ends("twice"));
             assertOnce("twice");
             assertEquals(List.of(), Postgres.leftovers(url));
+            System.out.println(KILLS + " kills: " + tally);
         }
+    }
+
+    /** Most of a driver's short life goes into loading classes. */
+    private void archiveClasses() throws Exception {
+        Path archive = directory.resolve("classes.jsa");
+        javaOptions = List.of("-XX:ArchiveClassesAtExit=" + archive);
+        runAgain(List.of(job("rehearsal")));
+        javaOptions = List.of(
+                "-XX:SharedArchiveFile=" + archive,
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote");
+    }
+
+    /** Moments are counted from a gate, so that they fall within the job however fast the machine is. */
+    private void killAtRandom(String name, Random random) throws Exception {
+        boolean inTasks = random.nextInt(5) == 0;
+        String gate = inTasks
+                ? "reserve-3"
+                : List.of("reserve", "prepare", "publish", "clean").get(random.nextInt(4)) + "-" + random.nextInt(4);
+        try (SparkProcess spark = driver(List.of(name))) {
+            spark.killAt(
+                    directory.resolve(name).resolve("at-" + gate), random.nextInt(inTasks ? TASK_MILLIS : STEP_MILLIS));
+        }
+        Files.deleteIfExists(directory.resolve(name).resolve("ends"));
     }
 
     private String job(String name) throws IOException {
@@ -115,6 +154,8 @@ class KilledDriverTest {
                 Launcher.SPARK_SUBMIT,
                 directory,
                 "local[2]",
+                Stream.concat(Stream.of("-XX:+UseSerialGC", "-Xmn200m", "-XX:-UsePerfData"), javaOptions.stream())
+                        .toList(),
                 List.of(
                         "-Drondo.run-directory=runs",
                         "--libjars",

@@ -28,7 +28,6 @@ final class SparkProcess implements AutoCloseable {
         BIN_SUBMIT
     }
 
-    /** @param options those of bin/submit */
     SparkProcess(
             Launcher launcher,
             Path directory,
@@ -37,18 +36,34 @@ final class SparkProcess implements AutoCloseable {
             Class<?> program,
             String... arguments)
             throws IOException, URISyntaxException {
+        this(launcher, directory, master, List.of(), options, program, arguments);
+    }
+
+    /** @param options those of bin/submit */
+    SparkProcess(
+            Launcher launcher,
+            Path directory,
+            String master,
+            List<String> javaOptions,
+            List<String> options,
+            Class<?> program,
+            String... arguments)
+            throws IOException, URISyntaxException {
         this.directory = directory;
         Path jar = directory.resolve("programs.jar");
-        ToolProvider.findFirst("jar")
-                .orElseThrow()
-                .run(System.out, System.err, "cf", jar.toString(), "-C", location(program), ".");
-        List<String> flags = List.of(
+        if (!Files.exists(jar)) {
+            ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "cf", jar.toString(), "-C", location(program), ".");
+        }
+        List<String> flags = new ArrayList<>(List.of(
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
                 "-Dspark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1",
                 "-Dspark.shuffle.io.maxRetries=0",
-                "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri());
+                "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri()));
+        flags.addAll(javaOptions);
         ProcessBuilder builder =
                 launcher == Launcher.SPARK_SUBMIT ? sparkSubmit(master, flags) : binSubmit(master, flags);
         List<String> command = builder.command();
@@ -139,7 +154,7 @@ final class SparkProcess implements AutoCloseable {
 
     void await(Path file) throws InterruptedException {
         while (!Files.exists(file) && process.isAlive()) {
-            process.waitFor(20, TimeUnit.MILLISECONDS);
+            process.waitFor(4, TimeUnit.MILLISECONDS);
         }
     }
 
