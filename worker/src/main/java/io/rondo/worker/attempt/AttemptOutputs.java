@@ -21,14 +21,16 @@ import io.rondo.plan.io.OutputHost;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.OutputStorage;
+import io.rondo.worker.commit.DiskWaits;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,9 @@ import org.slf4j.LoggerFactory;
 final class AttemptOutputs implements OutputHost, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AttemptOutputs.class);
 
+    /** A file up to this size is closed while the next ones are written. A larger one would hold too much memory. */
+    private static final int SMALL_FILE_BYTES = 256 << 10;
+
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobSubmission submission;
@@ -47,12 +52,13 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private final Storages storages;
     private final Path scratch;
     private final TaskOutputs writers;
-    /** One for each closed file. */
-    private final List<OutputFiles> files = new ArrayList<>();
+    private final DiskWaits closing = new DiskWaits();
+    /** One for each closed file, in any order. */
+    private final Queue<OutputFiles> files = new ConcurrentLinkedQueue<>();
 
     private int created;
     private boolean writing;
-    private boolean ended;
+    private volatile boolean ended;
 
     AttemptOutputs(
             RunningAttempt attempt,
@@ -132,22 +138,37 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
      */
     private OutputFile listed(int output, PrivateOutputFile file) {
         return new OutputFile() {
+            private long written;
             private boolean closed;
 
             @Override
             public void write(byte[] source, int offset, int length) throws IOException {
                 if (!ended) {
+                    written += length;
                     file.write(source, offset, length);
                 }
             }
 
             @Override
             public void close() throws IOException {
-                file.close();
-                if (!closed && !ended) {
-                    files.add(file.result(output));
+                if (closed) {
+                    return;
                 }
                 closed = true;
+                if (ended) {
+                    file.close();
+                } else if (written > SMALL_FILE_BYTES) {
+                    closing.runHere(this::closeNow);
+                } else {
+                    closing.start(this::closeNow);
+                }
+            }
+
+            private void closeNow() throws IOException {
+                file.close();
+                if (!ended) {
+                    files.add(file.result(output));
+                }
             }
         };
     }
@@ -164,10 +185,9 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
 
             @Override
             public void close() throws IOException {
-                if (sealed == null && !ended) {
-                    sealed = file.finish();
+                try (file) {
+                    sealed = ended ? null : file.finish();
                 }
-                file.close();
             }
 
             @Override
@@ -211,16 +231,17 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     TaskManifest prepare(Map<String, Long> counters) throws IOException {
         attempt.timer().switchTo(Work.WRITING);
         Map<Integer, String> receipts = writers.prepare();
+        closing.await();
         ended = true;
         FaultPoint.ATTEMPT_SEALED.reached();
-        return new TaskManifest(id, files, counters, receipts);
+        return new TaskManifest(id, List.copyOf(files), counters, receipts);
     }
 
     /** Closes all files if they were not prepared; failures to close are only logged. */
     @Override
     public void close() {
         ended = true;
-        try {
+        try (closing) {
             writers.close();
         } catch (Exception | Error e) {
             LOG.debug("{}: a file that is given up does not close: {}", id, e.toString());

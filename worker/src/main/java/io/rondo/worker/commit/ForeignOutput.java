@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -311,6 +312,7 @@ public final class ForeignOutput {
             gather(file);
             parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc()));
         }
+        syncSubdirectories(files.keySet());
         String success = ready() + "/" + SuccessFile.NAME;
         storage.deleteTree(success); // may be incomplete after a crash
         long length;
@@ -329,18 +331,38 @@ public final class ForeignOutput {
             throw damaged("cannot take " + file.uri() + " as " + file.name()); // the job's code could name any file
         }
         String target = storage.resolve(ready(), file.name());
-        if (file.name().contains("/")) {
-            storage.makeDirectories(target.substring(0, target.lastIndexOf('/')));
-        }
         Optional<Entry> there = storage.stat(target);
         if (there.isPresent() && storage.stat(file.uri()).isPresent()) {
             storage.deleteTree(target); // from an attempt that an earlier run of this step had chosen
             there = Optional.empty();
         }
-        if (there.isEmpty()) {
+        if (there.isEmpty() && file.name().contains("/")) {
+            storage.moveUnsynced(file.uri(), target);
+        } else if (there.isEmpty()) {
             storage.move(file.uri(), target);
         }
         FaultPoint.OUTPUT_GATHERED.reached();
+    }
+
+    /** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
+    private void syncSubdirectories(Set<String> files) throws IOException {
+        Set<String> directories = new TreeSet<>();
+        for (String file : files) {
+            for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
+                directories.add(file.substring(0, slash));
+            }
+        }
+        if (directories.isEmpty()) {
+            return;
+        }
+        try (DiskWaits syncs = new DiskWaits()) {
+            for (String directory : directories) {
+                syncs.start(() -> storage.syncDirectory(storage.resolve(ready(), directory)));
+            }
+            syncs.await();
+        }
+        storage.syncDirectory(ready());
+        storage.syncDirectory(attempts());
     }
 
     private static boolean staysInside(String path) {

@@ -219,22 +219,38 @@ public final class LocalStorage implements OutputStorage {
                 path, FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
-    /**
-     * POSIX lets a directory replace an empty one, so existence is checked first. No other job creates the target
-     * between the check and the rename, as this one holds the reservation.
-     */
     @Override
     public void move(String from, String to) throws IOException {
         Path source = path(from).toAbsolutePath();
         Path target = path(to).toAbsolutePath();
-        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            throw new FileAlreadyExistsException(target.toString());
-        }
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        rename(source, target);
         Disk.syncDirectory(target.getParent());
         if (!target.getParent().equals(source.getParent())) {
             Disk.syncDirectory(source.getParent());
         }
+    }
+
+    /**
+     * POSIX lets a directory replace an empty one, so existence is checked first. No other job creates the target
+     * between the check and the rename, as this one holds the reservation.
+     */
+    private static void rename(Path source, Path target) throws IOException {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileAlreadyExistsException(target.toString());
+        }
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void moveUnsynced(String from, String to) throws IOException {
+        Path target = path(to).toAbsolutePath();
+        Files.createDirectories(target.getParent());
+        rename(path(from), target);
+    }
+
+    @Override
+    public void syncDirectory(String uri) throws IOException {
+        Disk.syncDirectory(path(uri));
     }
 
     @Override

@@ -22,6 +22,18 @@ public interface OutputStorage extends Storage {
     /** Renames atomically and durably. Never overwrites: throws FileAlreadyExistsException if the target exists. */
     void move(String from, String to) throws IOException;
 
+    /**
+     * Like {@link #move}, for one of many files, and creates the target's directories. The changes need not be durable
+     * before {@link #syncDirectory} has been called for each directory whose entries they change.
+     */
+    default void moveUnsynced(String from, String to) throws IOException {
+        makeDirectories(to.substring(0, to.lastIndexOf('/')));
+        move(from, to);
+    }
+
+    /** Makes the entries of a directory durable, after {@link #moveUnsynced}. Several threads may call it at once. */
+    default void syncDirectory(String uri) throws IOException {}
+
     /** Deletes a file or directory tree, if it exists. */
     void deleteTree(String uri) throws IOException;
 
