@@ -69,6 +69,26 @@ class CsvDialectsTest {
     }
 
     @Test
+    void aFileWithoutHeaderMayLackTheColumnsOfItsDirectories() throws IOException {
+        record Note(String area, String text) {}
+        record Wide(String text, String area, Integer count) {}
+        for (CsvOptions options : List.of(DEFAULT.withoutHeader(), DEFAULT.withoutHeader().withDelimiter(';'))) {
+            for (String text : new String[] {null, "", " ", "a", "a,b", "a;b", "a\tb", "#"}) {
+                assertReadBackByArea(options, Note.class, new Note("N", text));
+                assertReadBackByArea(options, Wide.class, new Wide(text, "N", null));
+                assertReadBackByArea(options, Wide.class, new Wide(text, "N", 7));
+            }
+        }
+    }
+
+    private static <R extends Record> void assertReadBackByArea(CsvOptions options, Class<R> type, R row)
+            throws IOException {
+        var format = Csv.rows("out", options).format().withoutColumns(List.of("area"));
+        byte[] bytes = MemoryFile.of(format.forValues(type), null, List.of(row, row)).bytes;
+        assertEquals(List.of(row, row), new MemoryFile("area=N/a.csv", bytes).rows(Csv.rows("in", type, options)));
+    }
+
+    @Test
     void aFileWithoutHeaderShowsItsDelimiterByItsRows() throws IOException {
         var prices = Csv.rows("in", Price.class, DEFAULT.withoutHeader());
         assertRead(
