@@ -14,6 +14,9 @@ import java.util.concurrent.CancellationException;
 
 /** Maps values by a function, and rejects those for which it throws one of the named exceptions. */
 public final class RejectingMapper implements Mapper<Object, Object, Object, Object> {
+    /** Causes may form a ring. */
+    private static final int MAX_CAUSES = 100;
+
     private final Function1<Object, Object> function;
     private final List<Class<?>> named;
     private final RejectTap tap;
@@ -62,14 +65,31 @@ public final class RejectingMapper implements Mapper<Object, Object, Object, Obj
         out.emit(key, result); // what later steps throw is not the function's
     }
 
-    /** A wide class such as Exception does not stand for failures of I/O or of the engine, nor for an interrupt. */
+    /**
+     * Exception and RuntimeException do not stand for a failure of I/O, of the engine or of the JVM, nor for an
+     * interrupt, however it is wrapped.
+     */
     private boolean isNamed(Exception e) {
-        if (e instanceof InterruptedException || e instanceof CancellationException || e instanceof RondoException) {
-            return false;
+        boolean covered = named.stream().anyMatch(type -> type.isInstance(e));
+        Throwable cause = e;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+            if (cause instanceof InterruptedException
+                    || cause instanceof CancellationException
+                    || cause instanceof RondoException
+                    || cause instanceof VirtualMachineError) {
+                return false;
+            } else if (isNamedClosely(cause)) {
+                return covered || (depth == 1 && e instanceof UncheckedIOException);
+            } else if (cause instanceof IOException) {
+                return false;
+            }
         }
-        Throwable thrown = e instanceof UncheckedIOException ? e.getCause() : e;
-        Class<?> widest = thrown instanceof IOException ? IOException.class : Exception.class;
-        return named.stream().anyMatch(type -> type.isInstance(thrown) && widest.isAssignableFrom(type));
+        return covered;
+    }
+
+    private boolean isNamedClosely(Throwable thrown) {
+        return named.stream()
+                .anyMatch(type -> type.isInstance(thrown) && type != Exception.class && type != RuntimeException.class);
     }
 
     private void reject(Object key, Object value, String reason) {

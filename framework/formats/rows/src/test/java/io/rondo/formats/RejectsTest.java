@@ -32,6 +32,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -265,6 +266,8 @@ class RejectsTest {
             case "state" -> throw new IllegalStateException("a fault of the program");
             case "io" -> throw new EOFException("a failed read");
             case "unchecked" -> throw new UncheckedIOException(new EOFException("a failed read"));
+            case "wrapped" -> throw new RuntimeException(new ExecutionException(new EOFException("a failed read")));
+            case "own" -> throw new IllegalArgumentException(new EOFException("the record ends early"));
             default -> Long.parseLong(line);
         };
     }
@@ -295,6 +298,12 @@ class RejectsTest {
         assertThrows(IllegalStateException.class, () -> parsing("state\n", any, NumberFormatException.class));
         assertThrows(EOFException.class, () -> parsing("io\n", any, Exception.class));
         assertThrows(UncheckedIOException.class, () -> parsing("unchecked\n", any, RuntimeException.class));
+        assertThrows(RuntimeException.class, () -> parsing("wrapped\n", any, Exception.class));
+        assertThrows(RuntimeException.class, () -> parsing("wrapped\n", any, RuntimeException.class));
+        assertEquals(
+                2,
+                parsing("wrapped\nown\n", any, RuntimeException.class, EOFException.class).counters().get(COUNTER));
+        assertEquals(1, parsing("own\n", any, IllegalArgumentException.class).counters().get(COUNTER));
         assertEquals(
                 2,
                 parsing("io\nunchecked\n", any, EOFException.class).counters().get(COUNTER));
