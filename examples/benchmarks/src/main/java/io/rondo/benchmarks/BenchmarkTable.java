@@ -77,7 +77,7 @@ final class BenchmarkTable {
 
     BenchmarkRow row(String name) throws IOException, InterruptedException {
         return switch (name) {
-            case "csv-query" -> tpch.csvQuery(name);
+            case "csv-query" -> tpch.csvQuery(name, builtBaseline());
             case "csv-to-parquet" -> tpch.csvToParquet(name);
             case "small" -> small();
             case "warm" -> warm();
@@ -108,17 +108,19 @@ final class BenchmarkTable {
         };
     }
 
+    /** A checkout builds itself at its first command, which must not be a measured one. */
+    private Optional<SystemCommands> builtBaseline() throws IOException, InterruptedException {
+        if (baseline.isPresent()) {
+            List<String> help = List.of(baseline.get().resolve("bin/submit").toString(), "--help");
+            MeasuredProcess.run(help, directory, directory.resolve("log-baseline"));
+        }
+        return baseline.map(checkout -> new SystemCommands(checkout, directory));
+    }
+
     private BenchmarkRow small() throws IOException, InterruptedException {
         Path input = inputs.text(1_000_000);
         List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "wordcount", input)));
-        if (baseline.isPresent()) {
-            Path checkout = baseline.get();
-            // A checkout builds itself at its first command, which must not be a measured one.
-            List<String> help = List.of(checkout.resolve("bin/submit").toString(), "--help");
-            MeasuredProcess.run(help, directory, directory.resolve("log-baseline"));
-            all.add(new SystemCommands(checkout, directory)
-                    .rondo("Rondo, " + checkout.getFileName(), "wordcount", input));
-        }
+        builtBaseline().ifPresent(other -> all.add(other.rondo(other.nameOfCheckout(), "wordcount", input)));
         all.add(systems.spark("wordcount", input));
         all.add(systems.hadoop("local", "wordcount", input));
         all.add(systems.hadoop("yarn", "wordcount", input));

@@ -26,6 +26,12 @@ record Contender(String system, boolean slow, List<String> command, Path output,
         return with(Stream.concat(command.stream(), Stream.of(argument)));
     }
 
+    /** The same with options before all other arguments. */
+    Contender withOptions(String... options) {
+        return with(Stream.of(command.subList(0, 1), List.of(options), command.subList(1, command.size()))
+                .flatMap(List::stream));
+    }
+
     /** The same with {@code NAME=VALUE} in its environment. */
     Contender withVariable(String assignment) {
         return with(Stream.concat(Stream.of("env", assignment), command.stream()));

@@ -1,11 +1,14 @@
 package io.rondo.benchmarks;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +78,41 @@ final class TpchInputs {
             RowRunner.remove(generated);
         }
         return tables;
+    }
+
+    /** The same with one more row after every 99, which is bad. Without these rows, a query has the same answer. */
+    Path csvWithBadRows(double scale) throws IOException, InterruptedException {
+        Path tables = directory.resolve("tpch-" + text(scale) + "-csv-bad");
+        Path file = tables.resolve("lineitem.tbl");
+        if (!Files.exists(file)) {
+            Path clean = csv(scale).resolve("lineitem.tbl");
+            System.err.println("making " + file);
+            Path begun = Files.createDirectories(tables).resolve(".begun");
+            try (BufferedReader in = Files.newBufferedReader(clean);
+                    Writer out = Files.newBufferedWriter(begun)) {
+                out.append(in.readLine()).append('\n');
+                long rows = 0;
+                for (String row; (row = in.readLine()) != null; ) {
+                    out.append(row).append('\n');
+                    if (++rows % 99 == 0) {
+                        out.append(spoiled(row, rows / 99)).append('\n');
+                    }
+                }
+            }
+            Files.move(begun, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return tables;
+    }
+
+    /** In turn: a word for the price, a day of shipping that does not exist, and a row that is cut short. */
+    private static String spoiled(String row, long turn) {
+        List<String> fields = new ArrayList<>(List.of(row.split("\\|")));
+        switch ((int) (turn % 3)) {
+            case 0 -> fields.set(5, "twelve");
+            case 1 -> fields.set(10, fields.get(10).substring(0, "1995".length()) + "-02-30");
+            default -> fields.subList(12, fields.size()).clear();
+        }
+        return String.join("|", fields);
     }
 
     private Path generate(double scale) throws IOException, InterruptedException {

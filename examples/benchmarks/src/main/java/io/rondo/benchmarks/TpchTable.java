@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -152,15 +153,24 @@ final class TpchTable {
                 system, false, SqlEngines.duckDb(preparation + SqlEngines.copy(query, output, format)), output);
     }
 
-    BenchmarkRow csvQuery(String name) throws IOException, InterruptedException {
+    BenchmarkRow csvQuery(String name, Optional<SystemCommands> baseline) throws IOException, InterruptedException {
         Path tables = inputs.csv(csvScale);
         TpchQuery query = TpchQuery.of(1, csvScale);
         List<Contender> all = new ArrayList<>();
-        all.add(rondo("Rondo", 1, tables).withArgument("--format").withArgument("csv"));
+        all.add(onCsv(systems, "Rondo", tables));
+        baseline.ifPresent(other -> all.add(onCsv(other, other.nameOfCheckout(), tables)));
+        all.add(onCsv(systems, "Rondo, 1% bad rows", inputs.csvWithBadRows(csvScale))
+                .withOptions("--overwrite", "--rejects", directory.resolve("rejects").toString()));
         if (PeerProgram.DUCKDB.takesPart()) {
             all.add(duckDb(DUCKDB, view("lineitem", readCsv(tables)), query.sql(), "FORMAT csv"));
         }
         return new BenchmarkRow(name, "Query 1 of TPC-H on " + csvSize(tables) + ".", query.comparison(), all);
+    }
+
+    private static Contender onCsv(SystemCommands checkout, String system, Path tables) {
+        return checkout.rondo(system, "tpch", List.of("1", tables.toString()))
+                .withArgument("--format")
+                .withArgument("csv");
     }
 
     BenchmarkRow csvToParquet(String name) throws IOException, InterruptedException {
