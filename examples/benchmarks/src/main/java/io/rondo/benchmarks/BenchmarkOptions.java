@@ -47,7 +47,11 @@ record BenchmarkOptions(
             .addOption(
                     null, "only", true, "run only systems whose name starts with this, for example Rondo; repeatable")
             .addOption(null, "queries", true, "the queries of TPC-H to run, for example 1,6,18 (all)")
-            .addOption(null, "baseline", true, "another checkout of Rondo, which takes part in the rows small and csv-query")
+            .addOption(
+                    null,
+                    "baseline",
+                    true,
+                    "another checkout of Rondo, which takes part in the rows small and csv-query")
             .addOption(
                     null, "resume", false, "count the runs that are kept in the folder, and make only the missing ones")
             .addOption(

@@ -160,7 +160,8 @@ final class TpchTable {
         all.add(onCsv(systems, "Rondo", tables));
         baseline.ifPresent(other -> all.add(onCsv(other, other.nameOfCheckout(), tables)));
         all.add(onCsv(systems, "Rondo, 1% bad rows", inputs.csvWithBadRows(csvScale))
-                .withOptions("--overwrite", "--rejects", directory.resolve("rejects").toString()));
+                .withOptions(
+                        "--overwrite", "--rejects", directory.resolve("rejects").toString()));
         if (PeerProgram.DUCKDB.takesPart()) {
             all.add(duckDb(DUCKDB, view("lineitem", readCsv(tables)), query.sql(), "FORMAT csv"));
         }

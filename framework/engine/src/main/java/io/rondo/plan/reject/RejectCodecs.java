@@ -5,6 +5,7 @@ import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.codec.Codec;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -79,8 +80,6 @@ public final class RejectCodecs {
     private static final class Entries implements Codec<Object> {
         private static final int NUMBERS = 2 * Long.BYTES;
 
-        private final ByteOutput scratch = new ByteOutput(256);
-
         @Override
         public void write(Object value, ByteOutput out) {
             Entry entry = (Entry) value;
@@ -88,13 +87,25 @@ public final class RejectCodecs {
                     ByteBuffer.allocate(NUMBERS).putLong(entry.line()).putLong(entry.rows());
             out.write(numbers.array(), 0, NUMBERS);
             for (String text : new String[] {entry.text(), entry.column(), entry.reason()}) {
-                scratch.position = 0;
-                if (text != null) {
-                    Utf8.encode(text, scratch);
+                if (text == null) {
+                    out.writeLength(0);
+                } else {
+                    byte[] bytes = encoded(text);
+                    out.writeLength(bytes.length + 1);
+                    out.write(bytes, 0, bytes.length);
                 }
-                out.writeLength(text == null ? 0 : scratch.position + 1);
-                out.write(scratch.bytes, 0, scratch.position);
             }
+        }
+
+        /** The JDK's encoder is quick from its first call, but makes a question mark of a byte that was not UTF-8. */
+        private static byte[] encoded(String text) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            if (new String(bytes, StandardCharsets.UTF_8).equals(text)) {
+                return bytes;
+            }
+            ByteOutput exact = new ByteOutput(bytes.length);
+            Utf8.encode(text, exact);
+            return Arrays.copyOf(exact.bytes, exact.position);
         }
 
         @Override

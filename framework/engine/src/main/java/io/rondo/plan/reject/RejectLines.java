@@ -4,38 +4,97 @@ import io.rondo.api.Reject;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
-import io.rondo.base.text.Json;
-import io.rondo.plan.format.TextValues;
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
-import java.util.Objects;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /** Writes rejects as JSON, one object a line. That keeps any text of a row, and no spreadsheet evaluates it. */
 public final class RejectLines implements OutputFormat<Object, Reject> {
     @Override
     public RecordWriter<Object, Reject> open(OutputFile part) {
-        RecordWriter<Object, String> lines = new TextValues<Object, String>().open(part);
-        return new RecordWriter<>() {
-            private String file;
-            private String quotedFile = "null";
+        return new Lines(part);
+    }
 
-            @Override
-            public void write(Object key, Reject reject) throws IOException {
-                if (!Objects.equals(reject.file(), file)) {
-                    file = reject.file();
-                    quotedFile = Json.quote(file);
+    /** Works on bytes: one task writes all rejects at the job's end, mostly before its code is compiled well. */
+    private static final class Lines implements RecordWriter<Object, Reject> {
+        private static final int FLUSH_BYTES = 1 << 16;
+        private static final byte[] FILE = utf8("{\"file\":");
+        private static final byte[] LINE = utf8(",\"line\":");
+        private static final byte[] TEXT = utf8(",\"text\":");
+        private static final byte[] COLUMN = utf8(",\"column\":");
+        private static final byte[] REASON = utf8(",\"reason\":");
+        private static final byte[] END = utf8("}\n");
+        private static final byte[] NULL = utf8("null");
+
+        private final OutputFile part;
+        private final ByteOutput out = new ByteOutput(1024);
+
+        Lines(OutputFile part) {
+            this.part = part;
+        }
+
+        /** A byte of the input that was not UTF-8 becomes a question mark. Others' readers refuse its escape. */
+        private static byte[] utf8(String text) {
+            return text.getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public void write(Object key, Reject reject) throws IOException {
+            member(FILE, reject.file());
+            add(LINE);
+            add(utf8(String.valueOf(reject.line())));
+            member(TEXT, reject.text());
+            member(COLUMN, reject.column());
+            member(REASON, reject.reason());
+            add(END);
+            if (out.position >= FLUSH_BYTES) {
+                flush();
+            }
+        }
+
+        private void member(byte[] name, String value) {
+            add(name);
+            if (value == null) {
+                add(NULL);
+                return;
+            }
+            out.writeByte('"');
+            byte[] bytes = utf8(value);
+            int copied = 0;
+            for (int at = 0; at < bytes.length; at++) {
+                byte each = bytes[at];
+                if (each == '"' || each == '\\') {
+                    out.write(bytes, copied, at - copied);
+                    out.writeByte('\\');
+                    copied = at;
+                } else if (each < ' ' && each >= 0) {
+                    out.write(bytes, copied, at - copied);
+                    add(utf8("\\u00" + HexFormat.of().toHexDigits(each)));
+                    copied = at + 1;
                 }
-                lines.write(
-                        null,
-                        "{\"file\":" + quotedFile + ",\"line\":" + reject.line() + ",\"text\":"
-                                + Json.quote(reject.text()) + ",\"column\":" + Json.quote(reject.column())
-                                + ",\"reason\":" + Json.quote(reject.reason()) + "}");
             }
+            out.write(bytes, copied, bytes.length - copied);
+            out.writeByte('"');
+        }
 
-            @Override
-            public void close() throws IOException {
-                lines.close();
+        private void add(byte[] bytes) {
+            out.write(bytes, 0, bytes.length);
+        }
+
+        private void flush() throws IOException {
+            part.write(out.bytes, 0, out.position);
+            out.position = 0;
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (part) {
+                if (out.position > 0) {
+                    flush();
+                }
             }
-        };
+        }
     }
 
     @Override

@@ -72,7 +72,8 @@ class CsvDialectsTest {
     void aFileWithoutHeaderMayLackTheColumnsOfItsDirectories() throws IOException {
         record Note(String area, String text) {}
         record Wide(String text, String area, Integer count) {}
-        for (CsvOptions options : List.of(DEFAULT.withoutHeader(), DEFAULT.withoutHeader().withDelimiter(';'))) {
+        for (CsvOptions options :
+                List.of(DEFAULT.withoutHeader(), DEFAULT.withoutHeader().withDelimiter(';'))) {
             for (String text : new String[] {null, "", " ", "a", "a,b", "a;b", "a\tb", "#"}) {
                 assertReadBackByArea(options, Note.class, new Note("N", text));
                 assertReadBackByArea(options, Wide.class, new Wide(text, "N", null));

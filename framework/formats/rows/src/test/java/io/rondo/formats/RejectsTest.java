@@ -21,15 +21,18 @@ import io.rondo.api.local.LocalJobRunner.Result;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.error.RondoException;
 import io.rondo.formats.AllFormatsTest.Format;
+import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.reject.RejectingReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
@@ -138,6 +141,50 @@ class RejectsTest {
                     "seed " + seed);
             assertEquals(expected.size(), result.counters().get(COUNTER), "seed " + seed);
         }
+    }
+
+    @Test
+    void theFileOfRejectsIsUnicodeWhateverARowHolds() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("a.json"),
+                "{\"id\":1,\"price\":1,\"name\":\"a\"}\nK\u00f6ln\t\"\\\0\n",
+                StandardCharsets.ISO_8859_1);
+        Result result = LocalJobRunner.run(settingAside(file, "once"));
+        assertEquals("K?ln\t\"\\\0", rejects(result, "rejects").get(0).text());
+    }
+
+    /** Values that no step reads are checked by other code than those that are parsed. */
+    @Test
+    void aValueIsRejectedWhetherOrNotItIsRead() throws IOException {
+        record Row(int id, byte small, int whole, LocalDate day) {}
+        List<String> usual = List.of("1", "99", "12345678", "2024-12-28");
+        StringBuilder text = new StringBuilder("id,small,whole,day\n");
+        List<String> values = new ArrayList<>(List.of("", "NA", "128", "2147483647", "2147483648", "2023-02-29"));
+        values.addAll(List.of("2024-02-29", "2024-04-31", "2024-00-01", "2024-01-00", "2024-01-011", "\"7\""));
+        for (String value : usual) {
+            for (int at = 0; at < value.length(); at++) {
+                for (char other : "039/:-.a ".toCharArray()) {
+                    values.add(value.substring(0, at) + other + value.substring(at + 1));
+                }
+            }
+        }
+        values.removeIf(value -> value.matches("\\d\\d?[-/.]\\d.*|\\d{9,}")); // as dates, these fail the job
+        for (String value : values) {
+            text.append("1,%s,1,\n1,1,%<s,\n1,1,1,%<s\n".formatted(value));
+        }
+        MemoryFile file = MemoryFile.text(text + "1,1,2147483647,\n1,1,2147483648,\n");
+        List<List<String>> rejected = List.of(new ArrayList<>(), new ArrayList<>());
+        for (List<String> found : rejected) {
+            try (var reader = Csv.rows("in", Row.class).format().open(file, file.slice(0, file.bytes.length))) {
+                BitSet read = new BitSet();
+                read.set(0, rejected.get(0).isEmpty() ? usual.size() : 1);
+                ((RejectingReader) reader).setAside((key, line, row, column, reason) -> found.add(row + reason));
+                ((BatchReader) reader).select(read);
+                assertTrue(((BatchReader) reader).nextBatch(new int[1024]) > 0);
+            }
+        }
+        assertFalse(rejected.get(0).isEmpty());
+        assertEquals(rejected.get(0), rejected.get(1));
     }
 
     @Test
@@ -302,8 +349,12 @@ class RejectsTest {
         assertThrows(RuntimeException.class, () -> parsing("wrapped\n", any, RuntimeException.class));
         assertEquals(
                 2,
-                parsing("wrapped\nown\n", any, RuntimeException.class, EOFException.class).counters().get(COUNTER));
-        assertEquals(1, parsing("own\n", any, IllegalArgumentException.class).counters().get(COUNTER));
+                parsing("wrapped\nown\n", any, RuntimeException.class, EOFException.class)
+                        .counters()
+                        .get(COUNTER));
+        assertEquals(
+                1,
+                parsing("own\n", any, IllegalArgumentException.class).counters().get(COUNTER));
         assertEquals(
                 2,
                 parsing("io\nunchecked\n", any, EOFException.class).counters().get(COUNTER));

@@ -28,6 +28,11 @@ final class CsvBatches implements SliceBatches {
     /** Null for a field that the file lacks, or that has not been asked for yet. */
     private final CsvColumn[] parsers;
 
+    /** The columns use these two in turn. */
+    private final int[] bounds = new int[2 * Column.BATCH_ROWS];
+
+    private final int[] others = new int[Column.BATCH_ROWS];
+
     /** These three are null if another slice reads the rows. */
     private CsvText text;
 
@@ -176,6 +181,15 @@ final class CsvBatches implements SliceBatches {
 
     @Override
     public void decode(int field, int[] rows, int count) {
+        parse(field, rows, count, true);
+    }
+
+    @Override
+    public void check(int field, int[] rows, int count) {
+        parse(field, rows, count, false);
+    }
+
+    private void parse(int field, int[] rows, int count, boolean keeps) {
         if (dialect.header().position(field) < 0) {
             for (int i = 0; i < count; i++) {
                 columns[field].set(rows[i], type.absent(field));
@@ -185,7 +199,8 @@ final class CsvBatches implements SliceBatches {
         if (parsers[field] == null) {
             parsers[field] = new CsvColumn(scanner, dialect, field, name(field), columns[field]);
         }
-        parsers[field].parse(text.bytes(), rows, count, recodes ? source.charset() : null, badRows);
+        int left = parsers[field].parsePlain(text.bytes(), rows, count, keeps, bounds, others);
+        parsers[field].parse(text.bytes(), others, left, recodes ? source.charset() : null, badRows);
     }
 
     @Override

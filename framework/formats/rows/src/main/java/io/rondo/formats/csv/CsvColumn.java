@@ -28,6 +28,9 @@ final class CsvColumn {
     private final Column column;
     private final TextColumn values;
 
+    /** Whether a field that looks like a plain number or date is one. */
+    private final boolean plainFirst;
+
     /** @param component the number of a field of the record, which the file has */
     CsvColumn(CsvScanner scanner, CsvDialect dialect, int component, String name, Column column) {
         this.scanner = scanner;
@@ -48,15 +51,38 @@ final class CsvColumn {
         hasEmptyValue = type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.BYTES;
         field = new CsvField(dialect.syntax());
         values = new TextColumn(type, column, header.width(), dialect.numbers());
+        plainFirst = values.hasPlainForm()
+                && "-.,0123456789".indexOf(quote) < 0
+                && dialect.options().nullTexts().stream()
+                        .allMatch(text -> text.chars().noneMatch(Character::isDigit));
     }
 
     /**
-     * Fills the column for some rows of the scanner's batch.
+     * Begins to fill the column for some rows of the scanner's batch, and returns how many are left for {@link #parse}.
      *
-     * @param charset null if the whole batch is UTF-8
+     * @param keeps false if the values are only checked
+     * @param bounds has room for two numbers a row
+     * @param others gets the rows that are left
      */
-    void parse(byte[] bytes, int[] rows, int count, CsvCharset charset, BadRows badRows) {
+    int parsePlain(byte[] bytes, int[] rows, int count, boolean keeps, int[] bounds, int[] others) {
         column.nulls = null;
+        if (!plainFirst) {
+            System.arraycopy(rows, 0, others, 0, count);
+            return count;
+        }
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            boolean lacks = mayEndRow && position >= scanner.fields(row);
+            bounds[2 * i] = lacks ? 0 : scanner.start(row, position);
+            bounds[2 * i + 1] = lacks ? 0 : end(row);
+        }
+        return keeps
+                ? values.setPlain(bytes, bounds, rows, count, others)
+                : values.checkPlain(bytes, bounds, rows, count, others);
+    }
+
+    /** @param charset null if the whole batch is UTF-8 */
+    void parse(byte[] bytes, int[] rows, int count, CsvCharset charset, BadRows badRows) {
         for (int i = 0; i < count; i++) {
             try {
                 parse(bytes, rows[i], charset);
@@ -66,6 +92,10 @@ final class CsvColumn {
         }
     }
 
+    private int end(int row) {
+        return mayEndRow ? scanner.end(row, position) : scanner.separator(row, position);
+    }
+
     private void parse(byte[] text, int row, CsvCharset charset) {
         if (mayEndRow && position >= scanner.fields(row)) {
             column.set(row, null);
@@ -73,7 +103,7 @@ final class CsvColumn {
         }
         byte[] bytes = text;
         int start = scanner.start(row, position);
-        int end = mayEndRow ? scanner.end(row, position) : scanner.separator(row, position);
+        int end = end(row);
         boolean literal = false;
         if (bytes[start] == quote || !verbatim || charset != null) {
             field.set(bytes, start, end, scanner.mayHaveEscapes());

@@ -18,7 +18,8 @@ final class HeaderlessTable {
         CsvHeader own = CsvHeader.implied(type, false);
         List<CsvHeader> headers = own.width() == 0 || own.width() == all.width() ? List.of(all) : List.of(all, own);
         // Rows of nulls fit nothing, and their width alone shows which columns the file has.
-        boolean narrow = head.hasLine(head.start()) && head.row(syntaxes.get(0), head.start()).width() == own.width();
+        boolean narrow = head.hasLine(head.start())
+                && head.row(syntaxes.get(0), head.start()).width() == own.width();
         CsvTable best = new CsvTable(syntaxes.get(0), narrow ? own : all, null, head.start());
         double bestFit = 0;
         for (CsvSyntax syntax : syntaxes) {

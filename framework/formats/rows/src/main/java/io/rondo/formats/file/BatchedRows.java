@@ -51,6 +51,9 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     /** The fields that were decoded to check the batch. */
     private final BitSet checked = new BitSet();
 
+    /** The fields that are selected only to find bad rows, so that their values are not needed. */
+    private final BitSet onlyChecked = new BitSet();
+
     /** The rows of the batch as the caller has got them. */
     private int[] listed;
 
@@ -144,6 +147,10 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
 
     private void begin() throws IOException {
         if (rejects != null) {
+            if (PlainRecords.isPlain(type.javaClass())) {
+                onlyChecked.set(0, primitive.length);
+                onlyChecked.andNot(selected);
+            }
             selected.set(0, primitive.length);
         }
         opened().reportTo(problems);
@@ -256,7 +263,11 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private BadRow decode(int field, int[] rows, int count) {
         BadRow fatal = null;
         try {
-            batches.decode(field, rows, count);
+            if (onlyChecked.get(field)) {
+                batches.check(field, rows, count);
+            } else {
+                batches.decode(field, rows, count);
+            }
         } catch (BadRow e) {
             fatal = e;
         } catch (IOException | RuntimeException | StackOverflowError e) {

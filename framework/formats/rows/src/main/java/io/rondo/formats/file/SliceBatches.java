@@ -55,6 +55,11 @@ public interface SliceBatches extends Closeable {
      */
     void decode(int field, int[] rows, int count) throws IOException;
 
+    /** Like {@link #decode} for a field that nobody reads: only its bad rows and its nulls have to be found. */
+    default void check(int field, int[] rows, int count) throws IOException {
+        decode(field, rows, count);
+    }
+
     /** The column that {@link #decode} has filled. */
     Column column(int field);
 

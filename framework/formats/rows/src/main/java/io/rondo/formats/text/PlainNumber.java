@@ -36,6 +36,18 @@ final class PlainNumber {
         this.mark = mark;
     }
 
+    /** Whether a text is one to eight digits. The array must go on for eight bytes after the text. */
+    static boolean isFewDigits(byte[] bytes, int start, int end) {
+        int length = end - start;
+        long word = (ByteScan.word(bytes, start) ^ '0' * EACH_BYTE) << (Long.SIZE - Byte.SIZE * length);
+        return length > 0 && length <= Long.BYTES && areDigits(word);
+    }
+
+    /** Whether each byte is from 0 to 9: adding 6 takes any larger one into the high nibble. */
+    static boolean areDigits(long word) {
+        return ((word | word + 6 * EACH_BYTE) & HIGH_NIBBLES) == 0;
+    }
+
     /** Returns false if the text has another form. The array must go on for eight bytes after the text. */
     boolean read(byte[] bytes, int start, int end) {
         negative = bytes[start] == '-';
@@ -63,7 +75,7 @@ final class PlainNumber {
             word = (word & ~0xFFL << shift) | (word & (1L << shift) - 1) << Byte.SIZE;
             scale = Long.BYTES - 1 - (shift >>> 3);
         }
-        boolean onlyDigits = ((word | word + 6 * EACH_BYTE) & HIGH_NIBBLES) == 0;
+        boolean onlyDigits = areDigits(word);
         word = (word * 10 + (word >>> 8)) & 0x00FF00FF00FF00FFL;
         word = (word * 100 + (word >>> 16)) & 0x0000FFFF0000FFFFL;
         digits = (word * 10_000 + (word >>> 32)) & 0xFFFFFFFFL;

@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.plan.bytes.ByteScan;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -27,7 +28,31 @@ final class PlainTimes {
     /** All columns share these, which keeps them in the processor's cache. Threads may race: a date is immutable. */
     private static final LocalDate[] KEPT_DATES = new LocalDate[KEPT_YEARS * MONTH_SLOTS * DAY_SLOTS];
 
+    /** The last eight characters of 0000-00-00 as a word, which has the first in its lowest byte; and its hyphens. */
+    private static final long ZERO_DATE = 0x30302D30302D3030L;
+
+    private static final long HYPHEN_BYTES = 0x0000FF0000FF0000L;
+    private static final byte[] COMMON_DAYS = {0, 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+
     private PlainTimes() {}
+
+    /** Whether {@link #date} would read a text, as a day that each year has. That is quicker to tell. */
+    static boolean isCommonDate(byte[] bytes, int start, int end) {
+        long digits = ByteScan.word(bytes, start + 2) ^ ZERO_DATE;
+        int month = byteOf(digits, 3) * 10 + byteOf(digits, 4);
+        int day = byteOf(digits, 6) * 10 + byteOf(digits, 7);
+        return end - start == DATE_LENGTH
+                && twoDigits(bytes, start) != INVALID
+                && (digits & HYPHEN_BYTES) == 0
+                && PlainNumber.areDigits(digits)
+                && month < COMMON_DAYS.length
+                && day >= 1
+                && day <= COMMON_DAYS[month];
+    }
+
+    private static int byteOf(long word, int index) {
+        return (int) (word >>> Byte.SIZE * index) & 0xFF;
+    }
 
     /** Reads 2024-01-31. */
     static LocalDate date(byte[] bytes, int start, int end) {

@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
@@ -54,7 +55,7 @@ public final class TextColumn {
             case INT -> Integer.MAX_VALUE;
             default -> Long.MAX_VALUE;
         };
-        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::parse, columns) : null;
+        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::valueOrProblem, columns) : null;
     }
 
     private static Route route(ScalarType type) {
@@ -77,15 +78,92 @@ public final class TextColumn {
         return type.kind() == ScalarType.Kind.BYTES;
     }
 
-    /** Sets a row to the value of a text. Throws {@link io.rondo.formats.row.BadValue} if it has none. */
+    /** Sets a row to the value of a text. Throws {@link BadValue} if it has none. */
     public void set(int row, byte[] bytes, int start, int end) {
         if (route == Route.CACHED) {
-            column.set(row, cache.get(bytes, start, end));
+            column.set(row, cached(bytes, start, end));
         } else if (route == Route.DATE) {
             LocalDate date = PlainTimes.date(bytes, start, end);
-            column.objects[row] = date != null ? date : cache.get(bytes, start, end);
+            column.objects[row] = date != null ? date : cached(bytes, start, end);
         } else if (!number.read(bytes, start, end) || !setNumber(row)) {
             column.set(row, parse(bytes, start, end));
+        }
+    }
+
+    /** Whether {@link #setPlain} may set any row. */
+    public boolean hasPlainForm() {
+        return route != Route.CACHED && route != Route.NONE;
+    }
+
+    /**
+     * Sets the rows whose texts are plain numbers or dates, and returns how many others there are. Its loops know
+     * nothing of other forms or of failures, so they are compiled alike however many bad rows a file has.
+     *
+     * @param bounds the start and the end of the text of each listed row
+     * @param others gets the rows that are left for {@link #set}
+     */
+    public int setPlain(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        return route == Route.DATE
+                ? setDates(bytes, bounds, rows, count, others)
+                : setNumbers(bytes, bounds, rows, count, others);
+    }
+
+    /** Like {@link #setPlain}, but need not make the values. */
+    public int checkPlain(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        boolean dates = route == Route.DATE;
+        if (!dates && (route != Route.WHOLE || maxWhole < Integer.MAX_VALUE)) {
+            return setNumbers(bytes, bounds, rows, count, others);
+        }
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            int start = bounds[2 * i];
+            int end = bounds[2 * i + 1];
+            boolean valid = dates
+                    ? PlainTimes.isCommonDate(bytes, start, end)
+                    : PlainNumber.isFewDigits(bytes, start, end)
+                            || (number.read(bytes, start, end) && setNumber(rows[i]));
+            if (!valid) {
+                others[left++] = rows[i];
+            }
+        }
+        return left;
+    }
+
+    private int setNumbers(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            if (!number.read(bytes, bounds[2 * i], bounds[2 * i + 1]) || !setNumber(rows[i])) {
+                others[left++] = rows[i];
+            }
+        }
+        return left;
+    }
+
+    private int setDates(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            LocalDate date = PlainTimes.date(bytes, bounds[2 * i], bounds[2 * i + 1]);
+            column.objects[rows[i]] = date;
+            others[left] = rows[i];
+            left += date == null ? 1 : 0;
+        }
+        return left;
+    }
+
+    private Object cached(byte[] bytes, int start, int end) {
+        Object value = cache.get(bytes, start, end);
+        if (value instanceof BadValue problem) {
+            throw problem;
+        }
+        return value;
+    }
+
+    /** Bad texts repeat too, such as 0000-00-00, and it takes longest to rule out all forms. */
+    private Object valueOrProblem(byte[] bytes, int start, int end) {
+        try {
+            return parse(bytes, start, end);
+        } catch (BadValue e) {
+            return e;
         }
     }
 
