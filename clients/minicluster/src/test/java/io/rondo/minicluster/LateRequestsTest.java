@@ -13,16 +13,14 @@ import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
-import io.rondo.base.rpc.RpcServer;
-import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.transfer.InProcessBulkNetwork;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
 import io.rondo.jobmaster.client.protocol.QueueRule;
+import io.rondo.testing.fault.InterceptedNetwork;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -37,48 +35,33 @@ class LateRequestsTest {
     private static Stalling network;
     private static MiniCluster cluster;
 
-    private static final class Stalling implements RpcNetwork {
+    private static final class Stalling implements InterceptedNetwork {
         private final RpcNetwork real = new InProcessNetwork();
         private volatile Class<?> stallsNext;
         private volatile Supplier<CompletableFuture<?>> stalled;
 
         @Override
-        public RpcServer serve(Address bind, RpcServices services) {
-            return real.serve(bind, services);
+        public RpcNetwork network() {
+            return real;
         }
 
         @Override
-        public RpcClient client(Address peer) {
-            return new RpcClient() {
-                @Override
-                public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
-                    return call(method, request, deadline, null);
-                }
-
-                @Override
-                public <Q, A> CompletableFuture<A> call(
-                        RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
-                    Object inner = request instanceof NamespaceRequest.AsUser as ? as.request() : request;
-                    if (inner.getClass() == stallsNext && stamp.ticket() != RequestStamp.NO_TICKET) {
-                        stallsNext = null;
-                        stalled = () -> real.client(peer).call(method, request, deadline, stamp);
-                        return CompletableFuture.failedFuture(
-                                RondoException.retryable(ErrorCode.DEADLINE_EXCEEDED, "stalled by the test"));
-                    }
-                    return real.client(peer).call(method, request, deadline, stamp);
-                }
-            };
+        public <A> CompletableFuture<A> intercept(
+                RpcMethod<?, A> method, Object request, RequestStamp stamp, Supplier<CompletableFuture<A>> send) {
+            Object inner = request instanceof NamespaceRequest.AsUser as ? as.request() : request;
+            if (inner.getClass() == stallsNext && stamp.ticket() != RequestStamp.NO_TICKET) {
+                stallsNext = null;
+                stalled = send::get;
+                return CompletableFuture.failedFuture(
+                        RondoException.retryable(ErrorCode.DEADLINE_EXCEEDED, "stalled by the test"));
+            }
+            return send.get();
         }
 
         /** Lets the stalled copy arrive, and returns the code of its refusal. */
         String deliver() {
             return assertThrows(RondoException.class, () -> RpcClient.result(stalled.get()))
                     .code();
-        }
-
-        @Override
-        public void close() {
-            real.close();
         }
     }
 

@@ -7,13 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RequestStamp;
-import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcNetwork;
-import io.rondo.base.rpc.RpcServer;
-import io.rondo.base.rpc.RpcServices;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.dfs.client.FileStore.StoreInput;
 import io.rondo.dfs.client.FileStore.StoreOutput;
@@ -21,6 +17,7 @@ import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.fault.InterceptedNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,7 +187,7 @@ class SyncedFileTest {
     }
 
     /** Calls fail while it is cut. Some requests can be answered without the reply arriving. */
-    private static final class CutNetwork implements RpcNetwork {
+    private static final class CutNetwork implements InterceptedNetwork {
         private final RpcNetwork network;
         private volatile boolean cut;
         private volatile Predicate<Object> losesReply = request -> false;
@@ -199,30 +197,20 @@ class SyncedFileTest {
         }
 
         @Override
-        public RpcServer serve(Address bind, RpcServices services) {
-            return network.serve(bind, services);
+        public RpcNetwork network() {
+            return network;
         }
 
         @Override
-        public RpcClient client(Address peer) {
-            return new RpcClient() {
-                @Override
-                public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
-                    return call(method, request, deadline, null);
-                }
-
-                @Override
-                public <Q, A> CompletableFuture<A> call(
-                        RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
-                    CompletableFuture<A> failed =
-                            CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.UNREACHABLE, "cut"));
-                    if (cut) {
-                        return failed;
-                    }
-                    CompletableFuture<A> reply = network.client(peer).call(method, request, deadline, stamp);
-                    return losesReply.test(request) ? reply.thenCompose(lost -> failed) : reply;
-                }
-            };
+        public <A> CompletableFuture<A> intercept(
+                RpcMethod<?, A> method, Object request, RequestStamp stamp, Supplier<CompletableFuture<A>> send) {
+            CompletableFuture<A> failed =
+                    CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.UNREACHABLE, "cut"));
+            if (cut) {
+                return failed;
+            }
+            CompletableFuture<A> reply = send.get();
+            return losesReply.test(request) ? reply.thenCompose(lost -> failed) : reply;
         }
 
         @Override
