@@ -21,9 +21,14 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending) {
 
     private record DescendingKey<K, R>(K key, @Descending R rank) implements CompositeKey {}
 
+    /** The step's name in the program. */
+    String verb() {
+        return descending ? "sortedByDescending" : "sortedBy";
+    }
+
     Codec<Object> keys(DataType keyType) {
-        DataType rankType = ResultTypes.of(rank, "sortedBy");
-        Orders.codec(rankType, "sortedBy");
+        DataType rankType = ResultTypes.of(rank, verb());
+        Orders.codec(rankType, verb());
         DataType composite =
                 new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
         return Codecs.grouped(Codecs.key(composite), List.of("key"));

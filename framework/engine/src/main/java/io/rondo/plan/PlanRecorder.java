@@ -164,7 +164,8 @@ final class PlanRecorder implements Plan {
 
     /** The earlier calls and the present one, unless they have its verb. */
     List<Call> withCall(List<Call> earlier, String verb, String subject) {
-        if (!traced || earlier.stream().anyMatch(call -> call.verb().equals(verb))) {
+        // The step that sorts groups is sortedBy in either direction, since its name is part of the fingerprint.
+        if (!traced || earlier.stream().map(Call::verb).anyMatch(List.of(verb, verb + "Descending")::contains)) {
             return earlier;
         }
         List<Call> calls = new ArrayList<>(earlier);

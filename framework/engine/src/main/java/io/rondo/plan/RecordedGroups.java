@@ -70,8 +70,9 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     }
 
     private Grouped<K, V> sortedBy(Function1<? super V, ?> order, boolean descending) {
-        Refusals.requireArgument(order, "sortedBy");
-        return choose("sortedBy", grouping.sortedBy(new GroupOrder((Function1<Object, Object>) order, descending)));
+        GroupOrder sort = new GroupOrder((Function1<Object, Object>) order, descending);
+        Refusals.requireArgument(order, sort.verb());
+        return choose(sort.verb(), grouping.sortedBy(sort));
     }
 
     @Override

@@ -45,8 +45,8 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
             throw new IllegalPlan(verb + " must know which values sort alike, and cannot see the components of their"
                     + " keys. Form the groups with groupBy(function).sortedBy(function).");
         }
-        DataType type = ResultTypes.of(order.rank(), "sortedBy");
-        Comparator<Object> comparator = Orders.comparator(type, "sortedBy");
+        DataType type = ResultTypes.of(order.rank(), order.verb());
+        Comparator<Object> comparator = Orders.comparator(type, order.verb());
         UnaryOperator<Object> copy = Copies.of(type);
         return over(() -> new Window.Rank(value -> copy.apply(order.rank().apply(value)), comparator, dense), null);
     }

@@ -86,6 +86,17 @@ class StageDescriberTest {
     }
 
     @Test
+    void aDescendingOrderOfGroupsHasItsOwnName() {
+        List<String> stages = texts(stages(plan -> {
+            countLinesFromHere();
+            var groups = plan.read(KeyValue.text("in")).byKey().sortedByDescending(String::length);
+            groups.reduce(First.class).write(Text.table("out"));
+        }));
+        assertTrue(stages.get(0).contains("1 sortedByDescending"), stages::toString);
+        assertFalse(stages.toString().matches(".*sortedBy\\b.*"), stages::toString);
+    }
+
+    @Test
     void aShuffleThatALaterChoiceChangesKeepsItsLines() {
         List<String> stages = texts(stages(plan -> {
             countLinesFromHere();
