@@ -14,6 +14,9 @@ public final class CounterNames {
     /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
     public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
 
+    /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
+    public static final String KEY_FILTERS = "rondo.key-filters";
+
     /** The group of the engine's counters. */
     private static final String ENGINE = "rondo";
 

@@ -187,6 +187,7 @@ class BatchesTest {
 
             assertEquals("found\t5\n", Files.readString(directory.resolve("out/part-r-00000")));
             assertTrue(counters.get("rondo.map-output-bytes") < ROWS, kind + " " + counters);
+            assertTrue(counters.containsKey("rondo.key-filters"), kind + " " + counters);
         }
     }
 

@@ -7,6 +7,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,7 +53,9 @@ record StageInput(ShownStage from, ShownStage to, Kind kind, boolean unused, Lis
                 .filter(feed -> !stages.containsKey(feed.unless())
                         || stages.get(feed.unless()).skipped())
                 .toList();
+        // The side that was not broadcast may still be read for its keys.
         boolean replaced = !feeds.isEmpty()
+                && to.profile().counter(CounterNames.KEY_FILTERS) == 0
                 && taken.isEmpty()
                 && feeds.stream().allMatch(feed -> stages.get(feed.unless()).begun());
         boolean unused = from.skipped() || to.skipped() || replaced;

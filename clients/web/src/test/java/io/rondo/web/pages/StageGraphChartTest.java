@@ -19,22 +19,34 @@ import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.StepDescription;
+import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class StageGraphChartTest {
     private static final int MAP = StageKind.MAP.stage();
 
-    /** Its map has sent two shuffles, and a task of the stage reduce2 has failed. */
-    private static JobProfile failedJob(List<StageSpec> stages) {
+    /** A task of the stage reduce2 has failed. */
+    private static JobProfiler profiler(List<StageSpec> stages) {
         StageProgress none = new StageProgress(1, 0, 0, 0);
         Failure failure = new Failure("USER", "", "", "", "j1-1/reduce2-00000-3", "", "");
-        JobProfiler profiler = new JobProfiler(
+        return new JobProfiler(
                 new JobStatus("j1-1", 1, "", "", JobState.FAILED, 1, 9, none, none, failure, "", Map.of()),
                 new JobSubmission("", "", "", null, "", "", 1, 1, List.of(), Map.of(), stages),
                 9);
+    }
+
+    private static AttemptRun succeeded(int stage, Map<String, Long> counters) {
+        return new AttemptRun(
+                new AttemptId("j1-1", stage, 0, 0), "w", AttemptRun.Outcome.SUCCEEDED, false, 2, 3, "", counters);
+    }
+
+    /** Its map has sent two shuffles. */
+    private static JobProfile failedJob(List<StageSpec> stages) {
+        JobProfiler profiler = profiler(stages);
         Map<String, Long> counters = Map.of(
                 ShuffleCounters.records(0),
                 7L,
@@ -44,8 +56,7 @@ class StageGraphChartTest {
                 2_500_000L,
                 ShuffleCounters.bytes(1),
                 3L << 20);
-        profiler.add(List.of(new AttemptRun(
-                new AttemptId("j1-1", MAP, 0, 0), "w", AttemptRun.Outcome.SUCCEEDED, false, 2, 3, "", counters)));
+        profiler.add(List.of(succeeded(MAP, counters)));
         return profiler.profile();
     }
 
@@ -68,6 +79,29 @@ class StageGraphChartTest {
         String chart = new StageGraphChart(fork("in")).html().toString();
         assertTrue(chart.contains("reduce gets a shuffle from map: 7 records, 70 B"), chart);
         assertTrue(chart.contains("reduce2 gets a shuffle from map: 2.5M records, 3 MiB"), chart);
+    }
+
+    @Test
+    void theSmallSideOfAShuffledJoinIsUsedOnlyIfItsKeysFilter() {
+        assertEquals("broadcast from map: not used", smallSide(Map.of()));
+        assertEquals("broadcast from map", smallSide(Map.of(CounterNames.KEY_FILTERS, 1L)));
+    }
+
+    /** The edge to the large side's stage, which has these counters, after the stage that joins both has run. */
+    private static String smallSide(Map<String, Long> counters) {
+        int large = StageKind.MAP.stage(1);
+        int join = StageKind.REDUCE.stage(0);
+        StageDescription fed = new StageDescription(List.of(), 0, List.of(new Feed(MAP, 0, join)));
+        JobProfiler profiler = profiler(List.of(
+                stage(MAP, "small", List.of()),
+                new StageSpec(large, "", 1, List.of(), List.of(MAP), true, Optional.of(fed)),
+                stage(join, "join", List.of(new Feed(MAP, 0, Feed.ALWAYS), new Feed(large, 0, Feed.ALWAYS)))));
+        profiler.add(List.of(succeeded(MAP, Map.of())));
+        profiler.add(List.of(succeeded(large, counters)));
+        profiler.add(List.of(succeeded(join, Map.of())));
+        Map<Integer, ShownStage> stages = ShownStage.all(profiler.profile()).stream()
+                .collect(Collectors.toMap(stage -> stage.spec().number(), stage -> stage));
+        return StageInput.of(stages.get(large), stages).get(0).text();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rondo.plan.operator;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.codec.ByteView;
+import io.rondo.plan.CounterNames;
 import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Form;
@@ -52,6 +53,9 @@ public final class BatchPipeline implements Closeable {
 
         /** What a planning stage has chosen, by its first operator. */
         JoinStrategy strategy(int planner);
+
+        /** Adds one to a counter of the engine. */
+        void count(String counter);
     }
 
     /** A mapper, and where its records go. */
@@ -353,6 +357,7 @@ public final class BatchPipeline implements Closeable {
                 || singles.strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
             return Optional.empty();
         }
+        singles.count(CounterNames.KEY_FILTERS);
         return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
             KeyFilter.Builder keys =
                     new KeyFilter.Builder(sideOf(send.step(), filter.side()).keys());

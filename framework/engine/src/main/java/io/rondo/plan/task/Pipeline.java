@@ -344,6 +344,11 @@ public final class Pipeline implements AutoCloseable {
         }
 
         @Override
+        public void count(String counter) {
+            host.count(counter, 1);
+        }
+
+        @Override
         public JoinStrategy strategy(int planner) {
             return Pipeline.this.strategy(planner);
         }
