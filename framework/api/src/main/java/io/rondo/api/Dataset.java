@@ -17,6 +17,8 @@ import java.util.List;
  * partner in a join or a lookup; outer joins and {@link #antiJoin} keep their records. Only keys of the type Void all
  * match. A record is equal to another by its components, null ones too. Decimals are equal by value, and a key that
  * was grouped, joined or sorted has them without zeros at the end of the fraction: 10.5 for 10.50, and 100.
+ *
+ * <p>It always has a key: separate types with and without one would double the API.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
 public interface Dataset<K, V> extends Mapped<K, V> {

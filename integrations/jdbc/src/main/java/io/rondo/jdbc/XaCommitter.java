@@ -17,6 +17,10 @@ import javax.transaction.xa.XAResource;
  * Commits a job's rows in one database. Preparing copies the staged rows of all tables and sets the {@link Marker} in
  * one prepared transaction; publishing commits that. A call that changes anything else first takes over from all
  * earlier calls.
+ *
+ * <p>If an operator rolls the prepared transaction back, the job waits: finishing would leave files without rows, and
+ * copying the rows again would overrule the operator. A job must reach a database by one URL and user, because every
+ * step must group the tables alike, even while the database is down.
  */
 final class XaCommitter implements Committer {
     private static final String LOCK_TIMEOUT_STATE = "55P03";

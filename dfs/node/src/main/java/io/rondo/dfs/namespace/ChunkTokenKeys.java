@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Signs and verifies chunk tokens with HMAC-SHA-256. A namespace leader makes a random key each hour and stores it
  * nowhere. A storage node asks the leader for keys when it sees a token of an unknown one. If that leader is gone, the
  * token is refused, and its holder gets a new one. Thread-safe.
+ *
+ * <p>Tokens are not signatures, since one listing can need 2,000. Each covers a writer id, which the leader knows for a
+ * job's output without reading its manifest.
  */
 public final class ChunkTokenKeys {
     private static final Duration KEY_LIFETIME = Duration.ofHours(1);

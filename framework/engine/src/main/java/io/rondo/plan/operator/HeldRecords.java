@@ -10,7 +10,11 @@ import io.rondo.plan.table.ColumnBuffer;
 import io.rondo.plan.table.Schema;
 import java.util.List;
 
-/** Records that wait in a shuffle for a lookup that was made of them. Each batch is a chunk, and they keep their order. */
+/**
+ * Records that wait in a shuffle for a lookup that was made of them. Each batch is a chunk, and they keep their order.
+ *
+ * <p>Computing them again instead would count twice in the program's counters.
+ */
 final class HeldRecords {
     private HeldRecords() {}
 

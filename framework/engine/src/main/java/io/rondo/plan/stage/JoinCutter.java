@@ -23,6 +23,9 @@ import java.util.Set;
  * In a job that works on batches, sides that are shuffled for this join are not sorted unless a later step sees their order.
  * They are joined by hash tables instead, and the keys of a side that was measured filter the other one. If the left side
  * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
+ *
+ * <p>Only the side with less input is measured, because measuring the other would cost the shuffle that a broadcast
+ * avoids.
  */
 final class JoinCutter {
     /** Estimates are rough, so a left side is taken for the smaller only if the right one is so many times its size. */

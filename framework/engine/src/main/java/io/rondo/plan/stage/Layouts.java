@@ -21,6 +21,10 @@ import java.util.Optional;
  * Which steps of a plan can work on batches, and in which columns. A batch holds its objects while further rows are
  * made, so their types must be known and immutable. All answers follow from the plan's classes, and are the same in
  * each task.
+ *
+ * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
+ * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
+ * step.
  */
 public final class Layouts {
     /** The columns of a step's records. */

@@ -24,6 +24,9 @@ import java.util.Arrays;
  * </pre>
  *
  * The padding lets a number of any width be read as eight bytes.
+ *
+ * <p>Encoding and sorting each record would cost more than the rest of a typical query. Chunks are records of the
+ * sorted shuffle, keyed by bucket, so that fetching, checksums and recovery need no second path, on Spark either.
  */
 public final class Chunks {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

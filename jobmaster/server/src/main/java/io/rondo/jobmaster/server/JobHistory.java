@@ -41,6 +41,10 @@ import org.slf4j.LoggerFactory;
  * Jobs are numbered in the order of their submission, with a thousand in a directory. A file begins with the feature
  * level with which it was written, see {@link FeatureLevels#mark}, and then has pages, each with its length before it.
  * Files of versions without feature levels begin with the first page. Blocks.
+ *
+ * <p>A job comes here a minute after its end, so that the master's heap and snapshots follow only running work. Its
+ * task logs pass through the master into two more files, because workers have no rights in the store and a file for
+ * each attempt would flood the namespace.
  */
 final class JobHistory {
     private static final Logger LOG = LoggerFactory.getLogger(JobHistory.class);

@@ -6,6 +6,9 @@ import java.util.Objects;
 /**
  * A directory.
  *
+ * <p>Its children are a B+ tree, and a change copies only the path from the root, so each directory can carry the
+ * totals of its subtree.
+ *
  * @param below totals of all that is below it
  * @param changes how often a child was added or removed
  * @param longestPath null if an earlier version stored the directory

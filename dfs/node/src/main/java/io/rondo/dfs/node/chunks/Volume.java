@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * The chunks in one directory, which is meant to be on a disk of its own. A volume has failed once its disk has failed
  * to write, force or read: it accepts no more chunks but is still read. Chunks that cannot be deleted from it are
  * hidden.
+ *
+ * <p>It is not tried again before the node restarts, because a failed fsync leaves a file's state unknown. A full disk
+ * has not failed.
  */
 final class Volume {
     private static final Logger LOG = LoggerFactory.getLogger(Volume.class);

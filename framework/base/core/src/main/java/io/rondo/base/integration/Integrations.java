@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  *
  * <p>Each process finds the directories from the place of this class's jar, so none has to be told. An application
  * that has Rondo's jars elsewhere has no such directories, and puts what it needs on its class path.
+ *
+ * <p>All integrations share one class loader, so that one can build on another. The JDBC connector stays with the
+ * engine, because it brings no library and released programs expect it there.
  */
 public final class Integrations {
     private static final Integrations INSTALLED = besideThisClass();

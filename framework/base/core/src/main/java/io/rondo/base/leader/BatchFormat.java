@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  * its length (int32). The records of one decision share an entry if they fit into it; otherwise they fill consecutive
  * entries. Entries of versions without feature levels begin with the first record. A {@link SessionRecord} has
  * {@link #OF_SESSIONS} set in its length; all others are the core's.
+ *
+ * <p>One lost worker can invalidate more map outputs than an entry holds. Every record is valid on its own, so a crash
+ * between entries leaves a consistent state. A commit's decision is never split.
  */
 final class BatchFormat<R> {
     /** The maximum size of an entry in bytes. */

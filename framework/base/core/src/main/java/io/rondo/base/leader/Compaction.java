@@ -10,6 +10,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when a snapshot is taken, and stores it on another thread. After a failure it tries again when the tail has
  * grown, or after a pause if the tail is full. Used by the loop's thread only.
+ *
+ * <p>Under load there is no quiet moment, and blocking could deadlock, since storing a snapshot may need the namespace
+ * leader. So the immutable state is captured by reference and written in pages while the loop serves. A snapshot is
+ * chunks that the journal names, not a file, so that recovery needs no namespace. Their names contain the term, which
+ * tells a sweep which ones an earlier leader abandoned.
  */
 final class Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);

@@ -22,6 +22,9 @@ import java.util.function.Supplier;
 /**
  * Spreads the revocation list by gossip: two processes show each other their lists, and both keep the later one. The
  * authority has signed it, so anybody may carry it, and neither a leader nor ZooKeeper is needed.
+ *
+ * <p>So the authority never runs as a service. For a like reason each master and storage node resolves groups itself:
+ * administrators can then kill jobs while the store is down.
  */
 public final class RevocationExchange implements AutoCloseable {
     public static final RpcMethod<Revocations, Revocations> EXCHANGE =

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
  * exist. A cluster writes only those of its finalised level. So daemons of two neighbouring versions can run together
  * and take over from each other, until {@code bin/ring upgrade} finalises the next level.
  *
+ * <p>Each call states its levels: a handshake would cost short-lived clients a round trip, and go stale when the peer
+ * is upgraded. The receiver checks them before it authenticates or decodes, since both can change between versions.
+ *
  * @param oldest the lowest level that can be read and written
  * @param newest the highest level that can be read and written
  */

@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 /**
  * What a stage does, in the terms of its program. It is for display: nothing that runs depends on it.
  *
+ * <p>Only the client walks the stack for source lines, and the plan's fingerprint ignores them. Descriptions are an
+ * optional part of the submission, cut to fit its journal entry. So they reach the history, older daemons skip them,
+ * and they never get a job refused.
+ *
  * @param steps in the order in which records pass them
  * @param omitted the number of steps that are left out before the last one
  * @param feeds the shuffles that it takes from other stages

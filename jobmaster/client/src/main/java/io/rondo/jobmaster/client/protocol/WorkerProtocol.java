@@ -9,7 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The jobmaster's RPC methods for workers. Workers poll; the master never calls a worker. */
+/**
+ * The jobmaster's RPC methods for workers. Workers poll; the master never calls a worker.
+ *
+ * <p>Reports have their own call, since a worker that abandoned a poll to report could lose an assignment. Polls are
+ * numbered and sequential, so an assignment that the next poll lacks is known to be lost. A poll is also the heartbeat,
+ * and is held for at most a third of the worker timeout.
+ */
 public final class WorkerProtocol {
     private WorkerProtocol() {}
 

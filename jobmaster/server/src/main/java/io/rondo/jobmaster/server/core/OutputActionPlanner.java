@@ -11,6 +11,10 @@ import java.util.stream.IntStream;
 /**
  * Decides which step of a sink or of an output on a foreign store is next. A worker runs it. A sink's steps run the
  * job's code, which can be read from the store only while the job's transaction there is open.
+ *
+ * <p>So a sink reserves after the store and cleans up before it. Files are no sinks, because the decision itself
+ * publishes them. Cleaning may be abandoned; otherwise a mistyped host or a faulty committer would keep a job alive
+ * forever.
  */
 final class OutputActionPlanner {
     private static final String PUBLICATION_BLOCKED = "Committed, but publication is blocked: ";

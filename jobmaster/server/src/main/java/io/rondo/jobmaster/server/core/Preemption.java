@@ -14,6 +14,10 @@ import java.util.List;
  * Cancels the attempts that hold a slot in vain: those that make an output again which nobody needs any more, and those
  * that wait for a lost output and cannot share their slot with the task that makes it (see {@link WorkerLoad}). They
  * have not failed. An attempt that has fetched all its inputs goes on.
+ *
+ * <p>A lost output is made again only if a task needs it. Its task keeps its counters and manifest until another
+ * attempt replaces them, so a commit never waits for data that all readers have fetched. Slots are not shared along
+ * longer chains of lost outputs, which would overcommit their memory.
  */
 final class Preemption {
 

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * Gives up workers that are silent for too long, with their attempts and outputs. Silence counts only while this master
  * could hear workers: after a change of leader, a pause, or a jump of the clock, every worker has the whole timeout
  * again.
+ *
+ * <p>A journaled time in the future counts as elapsed: an early retry is cheap, whereas waiting for a clock that was
+ * set back could take hours.
  */
 final class WorkerExpiry {
     /** Ticks come every half second. After a longer gap, this process was paused and could receive no poll. */

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * <p>For a failure in user code, it is known only later whose fault it was: the job's if it fails on other workers too,
  * the worker's if the task succeeds elsewhere. Times are those of the journal's records, so all leaders compute the
  * same values.
+ *
+ * <p>Failures outside user code, and outputs that cannot be fetched, count against the worker at once. At most a third
+ * of the workers are avoided, so that a broken job cannot disable the cluster.
  */
 final class WorkerSuspicions {
     static final double HALF_LIFE_MILLIS = 300_000;
