@@ -86,12 +86,12 @@
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
-    <kryo.version>5.6.2</kryo.version>
+    <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.11.4</lz4.version>
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
-    <parquet.version>1.15.2</parquet.version>
+    <parquet.version>1.18.2</parquet.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
@@ -99,7 +99,7 @@
     <snappy.version>1.1.10.12</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
     <tpch.version>1.2</tpch.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
     <zstd.version>1.5.7-29</zstd.version>
   </properties>
 

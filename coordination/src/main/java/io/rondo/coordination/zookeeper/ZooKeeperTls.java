@@ -50,6 +50,8 @@ final class ZooKeeperTls {
                 prefix + "trustStore.location",
                 bundle.authorities().toAbsolutePath().toString());
         properties.accept(prefix + "trustStore.type", "PEM");
+        // ZooKeeper's default context is one of TLS 1.2, which cannot enable a later version.
+        properties.accept(prefix + "protocol", "TLSv1.3");
         properties.accept(prefix + "enabledProtocols", "TLSv1.3");
     }
 

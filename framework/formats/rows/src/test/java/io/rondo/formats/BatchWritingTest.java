@@ -195,6 +195,10 @@ class BatchWritingTest {
                             }
                           }
                         }""").toString(),
-                new LibraryReader(MemoryFile.of(Parquet.rows("out"), Typed.class, List.of()).bytes).schema.toString());
+                new LibraryReader(MemoryFile.of(Parquet.rows("out"), Typed.class, List.of()).bytes)
+                        .schema
+                        .toString()
+                        // The parser gives floats the total order of IEEE 754, which older readers do not know.
+                        .replace(" columnorder(TYPE_DEFINED_ORDER)", ""));
     }
 }

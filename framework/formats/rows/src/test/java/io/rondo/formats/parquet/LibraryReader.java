@@ -98,6 +98,7 @@ public final class LibraryReader {
         private final List<DataPage> data = new ArrayList<>();
         private final List<PageLocation> locations;
         private DictionaryPage dictionary;
+        private boolean hasNaN;
 
         Chunk(ColumnChunkMetaData metadata) throws IOException {
             this.metadata = metadata;
@@ -186,7 +187,7 @@ public final class LibraryReader {
                 all.mergeStatistics(found);
             }
             assertEquals(asRead(all), metadata.getStatistics());
-            boolean hasNaN = all.hasNonNullValue() && !asRead(all).hasNonNullValue();
+
             assertEquals(hasNaN, metadata.getColumnIndexReference() == null);
             if (!hasNaN) {
                 checkIndex(
@@ -205,17 +206,23 @@ public final class LibraryReader {
                 case BOOLEAN -> statistics.updateStats(reader.getBoolean());
                 case INT32 -> statistics.updateStats(reader.getInteger());
                 case INT64 -> statistics.updateStats(reader.getLong());
-                case FLOAT -> statistics.updateStats(reader.getFloat());
-                case DOUBLE -> statistics.updateStats(reader.getDouble());
+                case FLOAT -> {
+                    hasNaN |= Float.isNaN(reader.getFloat());
+                    statistics.updateStats(reader.getFloat());
+                }
+                case DOUBLE -> {
+                    hasNaN |= Double.isNaN(reader.getDouble());
+                    statistics.updateStats(reader.getDouble());
+                }
                 default -> statistics.updateStats(reader.getBinary());
             }
         }
 
-        /** The library drops bounds with NaN when it reads them, and widens those with a zero. */
+        /** A chunk with NaN must have no bounds. The library widens those with a zero when it reads them. */
         private Statistics<?> asRead(Statistics<?> found) {
             var builder =
                     Statistics.getBuilderForReading(column.getPrimitiveType()).withNumNulls(found.getNumNulls());
-            return found.hasNonNullValue()
+            return found.hasNonNullValue() && !hasNaN
                     ? builder.withMin(found.getMinBytes())
                             .withMax(found.getMaxBytes())
                             .build()
