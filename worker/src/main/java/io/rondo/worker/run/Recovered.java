@@ -23,6 +23,13 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
         RUNNING
     }
 
+    /** A reason that names its own command is not helped by the plain one. */
+    private String advice() {
+        return leftovers.stream().allMatch(reason -> reason.contains("bin/rondo recover"))
+                ? "Or"
+                : "Try " + Recovery.command(run) + ", or";
+    }
+
     /** One line for people. */
     public String text() {
         String outputs = run.outputs().stream()
@@ -39,8 +46,7 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
         return ControlCharacters.escaped(
                 leftovers.isEmpty()
                         ? line
-                        : line + " Not cleaned: " + String.join("; ", leftovers) + ". Try " + Recovery.command(run)
-                                + ", or clean by hand and remove " + ShellWords.path(Recovery.readable(run.place()))
-                                + ".");
+                        : line + " Not cleaned: " + String.join("; ", leftovers) + ". " + advice()
+                                + " clean by hand and remove " + ShellWords.path(Recovery.readable(run.place())) + ".");
     }
 }

@@ -176,6 +176,17 @@ class RecoveryTest {
     }
 
     @Test
+    void theCommandThatLacksTheProgramIsNotAdvisedAgain() throws IOException {
+        world.process().prepare(ALL, false);
+        world.passTime();
+        Recovered undone = world.process().recover("mem:/x/a").get(0);
+        assertTrue(undone.text().contains("Try bin/rondo recover mem:/x/a, or clean"), undone.text());
+        List<String> reasons = List.of("ledger (use bin/rondo recover --program JAR)");
+        String said = new Recovered(undone.run(), undone.outcome(), Map.of(), reasons).text();
+        assertTrue(said.contains("JAR). Or clean by hand"), said);
+    }
+
+    @Test
     void aRunForAnotherDirectoryFinishesTheOneWithItsSink() throws IOException {
         dieAfterDecision("mem:/x/monday,ledger");
         world.process().run("mem:/x/tuesday,ledger", false);
