@@ -2,86 +2,99 @@ package io.rondo.engine.storage;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.disk.Disk;
-import io.rondo.base.lifecycle.BoundedExecutor;
-import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.disk.DiskOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 
 /**
- * A new local file that is durable when it is closed. Another thread forces what has been written so far, so that the
- * disk works while the task computes, and closing waits only for the last bytes. For one thread.
+ * A new local file that is durable when it is closed. Another thread forces or writes what has been given so far, so that
+ * the disk works while the task computes, and closing waits only for the last bytes. For one thread.
  */
 final class LocalOutputFile implements OutputFile {
     private static final long FORCE_BYTES = 8 << 20;
-    private static final int MAX_FORCING = 64;
-    private static final Executor FORCING =
-            new BoundedExecutor(Executors.newCachedThreadPool(new DaemonThreads("output-force")), MAX_FORCING);
 
+    /** So much of a file goes through the page cache, where the next job finds it. */
+    static final int CACHED_BYTES = 32 << 20;
+
+    private final DiskOperations disk;
     private final Path path;
     private final FileChannel channel;
+    private final BackgroundStep background = new BackgroundStep();
+    private long written;
     private long unforced;
+    private boolean closed;
 
-    /** A failure stays here, since Linux reports a lost write only to the first force after it. */
-    private CompletableFuture<Void> forced = CompletableFuture.completedFuture(null);
+    /** Null while the cache is used. */
+    private UncachedWriter uncached;
 
     LocalOutputFile(Path path, FileChannel channel) {
+        this(DiskOperations.REAL, path, channel);
+    }
+
+    LocalOutputFile(DiskOperations disk, Path path, FileChannel channel) {
+        this.disk = disk;
         this.path = path;
         this.channel = channel;
     }
 
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
-        ByteBuffer buffer = ByteBuffer.wrap(source, offset, length);
         try {
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
+            if (closed) {
+                throw new ClosedChannelException();
+            }
+            int head = 0;
+            if (written <= CACHED_BYTES && written + length > CACHED_BYTES) {
+                head = (int) (CACHED_BYTES - written);
+                writeCached(source, offset, head);
+                uncached = UncachedWriter.open(disk, path, channel, CACHED_BYTES, background).orElse(null);
+            }
+            written += length;
+            if (uncached != null) {
+                uncached.write(source, offset + head, length - head);
+            } else {
+                writeCached(source, offset + head, length - head);
             }
         } catch (IOException e) {
             throw withPath(e);
         }
+    }
+
+    private void writeCached(byte[] source, int offset, int length) throws IOException {
+        ByteBuffer buffer = ByteBuffer.wrap(source, offset, length);
+        while (buffer.hasRemaining()) {
+            channel.write(buffer);
+        }
         unforced += length;
-        if (unforced >= FORCE_BYTES && forced.isDone()) {
-            awaitForce();
+        if (unforced >= FORCE_BYTES && background.isIdle()) {
             unforced = 0;
-            forced = CompletableFuture.runAsync(this::force, FORCING);
+            background.start(() -> channel.force(false));
         }
     }
 
-    private void force() {
-        try {
-            channel.force(false);
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
-    }
-
-    private void awaitForce() throws IOException {
-        try {
-            forced.join();
-        } catch (CompletionException e) {
-            throw withPath(e.getCause());
-        }
-    }
-
-    private IOException withPath(Throwable e) {
+    private IOException withPath(IOException e) {
         return (IOException) new FileSystemException(path.toString(), null, e.getMessage()).initCause(e);
     }
 
     @Override
     public void close() throws IOException {
-        if (channel.isOpen()) {
-            try (channel) {
-                awaitForce();
-                channel.force(true);
-            }
-            Disk.syncDirectory(path.getParent());
+        if (closed) {
+            return;
         }
+        closed = true;
+        try (channel) {
+            if (uncached != null) {
+                uncached.close();
+            }
+            background.await();
+            channel.force(true);
+        } catch (IOException e) {
+            throw withPath(e);
+        }
+        Disk.syncDirectory(path.getParent());
     }
 }
