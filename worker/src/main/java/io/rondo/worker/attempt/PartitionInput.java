@@ -85,15 +85,26 @@ final class PartitionInput implements TaskInput {
         try (MergedRecords<Object, Object> input =
                 MergedRecords.merge(sources, shape, task.passesViews(), settings, attempt.timer())) {
             try {
-                while (input.next()) {
-                    accept(input.key(), input.value(), pipeline);
-                    progress(input.keys(), input.records());
+                while (feedSome(input, pipeline)) {
+                    // a method that is called often is compiled much sooner than one long loop
                 }
             } catch (UserCode.Failed | RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
                 attempt.position().group(receive.shuffle().inChunks() ? null : input.lastKeyRead());
                 throw e;
             }
         }
+    }
+
+    /** Returns false at the end. */
+    private boolean feedSome(MergedRecords<Object, Object> input, Pipeline pipeline) throws Exception {
+        for (int i = 0; i < STRIDE; i++) {
+            if (!input.next()) {
+                return false;
+            }
+            accept(input.key(), input.value(), pipeline);
+            progress(input.keys(), input.records());
+        }
+        return true;
     }
 
     private void accept(Object key, Object value, Pipeline pipeline) throws Exception {

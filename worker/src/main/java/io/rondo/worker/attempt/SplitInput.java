@@ -40,24 +40,33 @@ final class SplitInput implements TaskInput {
 
     @Override
     public void feed(Pipeline pipeline) throws Exception {
-        AttemptContext context = task.context();
         try (reader) {
             if (pipeline.source().isPresent()) {
                 feed(pipeline.source().get());
             }
-            while (next()) {
-                context.setPosition(reader.input(), reader.offset());
-                try {
-                    pipeline.accept(reader.key(), reader.value());
-                } catch (Exception | Error e) {
-                    throw task.failure(e);
-                }
-                if (++records % AttemptTimer.SAMPLE == 0) {
-                    attempt.reportProgress(reader.fraction(), task::counters);
-                }
+            while (feedSome(pipeline)) {
+                attempt.reportProgress(reader.fraction(), task::counters);
             }
         }
         task.check();
+    }
+
+    /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
+    private boolean feedSome(Pipeline pipeline) throws Exception {
+        AttemptContext context = task.context();
+        for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
+            if (!next()) {
+                return false;
+            }
+            context.setPosition(reader.input(), reader.offset());
+            try {
+                pipeline.accept(reader.key(), reader.value());
+            } catch (Exception | Error e) {
+                throw task.failure(e);
+            }
+            records++;
+        }
+        return true;
     }
 
     private void feed(BatchSource source) throws Exception {

@@ -7,9 +7,11 @@ import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Buffers output in 1 MiB. Formats common types as text without creating strings. */
+/** Buffers output. Formats common types as text without creating strings. */
 final class BufferedBytes extends ByteOutput {
-    private static final int BUFFER = 1 << 20;
+    /** Stays in a core's own cache until it is checksummed and copied. */
+    private static final int BUFFER = 256 << 10;
+
     private static final byte[] MIN_LONG = "-9223372036854775808".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
     private final OutputFile file;

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Reads binary records of one length: the first bytes are the key, the rest is the value. Both are views. */
 public record FixedRecords(int keyLength, int recordLength) implements InputFormat<ByteView, ByteView> {
-    private static final int BUFFER = 1 << 20;
+    private static final int BUFFER = 256 << 10;
 
     public FixedRecords {
         if (keyLength < 1 || recordLength < keyLength) {

@@ -6,6 +6,7 @@ import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -30,8 +31,8 @@ public final class MergedRecords<K, V> implements AutoCloseable {
     /** Unlike a plain view, it knows the encoding of null. */
     private final Codec<ByteView> valueViews = Codecs.value(ByteView.class);
 
-    private byte[] lastKey = new byte[64];
-    private int lastLength;
+    private final ByteOutput lastKey = new ByteOutput(64);
+    private long lastPrefix;
     private long records;
     private long keys;
 
@@ -90,15 +91,14 @@ public final class MergedRecords<K, V> implements AutoCloseable {
     }
 
     private void count(SegmentCursor record) {
-        if (keys > 0 && Arrays.equals(lastKey, 0, lastLength, record.key, 0, record.keyLength)) {
-            return;
+        if (keys == 0
+                || record.prefix != lastPrefix
+                || !Arrays.equals(lastKey.bytes, 0, lastKey.position, record.key, 0, record.keyLength)) {
+            keys++;
+            lastPrefix = record.prefix;
+            lastKey.position = 0;
+            lastKey.write(record.key, 0, record.keyLength);
         }
-        keys++;
-        lastLength = record.keyLength;
-        if (lastKey.length < lastLength) {
-            lastKey = new byte[2 * lastLength];
-        }
-        System.arraycopy(record.key, 0, lastKey, 0, lastLength);
     }
 
     /** The key to name in an error message: the one whose values the fold was given last, or null if there is none. */

@@ -97,12 +97,16 @@ final class Merger implements AutoCloseable {
 
     private void replay(int cursor) {
         int winner = cursor;
+        long first = firsts[cursor];
         for (int node = (cursor + cursors.length) >>> 1; node > 0; node >>>= 1) {
             // Who wins is hard to predict, so the two change places by a mask and not by a branch.
             int other = tree[node];
-            int swap = (other ^ winner) & -before(other, winner);
+            long otherFirst = firsts[other];
+            int otherWins = -(otherFirst != first ? less(otherFirst, first) : before(other, winner));
+            int swap = (other ^ winner) & otherWins;
             tree[node] = other ^ swap;
             winner ^= swap;
+            first ^= (otherFirst ^ first) & otherWins;
         }
         tree[0] = winner;
     }

@@ -31,7 +31,10 @@ import java.util.function.Function;
  */
 final class KeySampler {
     private static final int MAX_SPLITS = 16;
-    private static final int RECORDS = 40_000;
+    private static final int MAX_RECORDS = 40_000;
+
+    /** Makes random ranges equal to within about 2%. No task runs while the sample is taken. */
+    private static final int RECORDS_PER_RANGE = 4_000;
 
     /** The steps may make any number of keys of each record. */
     private static final int MAX_KEYS = 200_000;
@@ -57,7 +60,9 @@ final class KeySampler {
                 if (partitions > 1 && followsInputs(plan, step)) {
                     // With any ranges at all, the map stages send their records straight to this shuffle.
                     StageGraph graph = StageGraph.of(plan, sizes.with(step, List.of(new byte[0])));
-                    found = found.with(step, KeyRanges.boundaries(sample(graph, plan.leadingTo(step)), partitions));
+                    int records = (int) Math.min(MAX_RECORDS, (long) RECORDS_PER_RANGE * partitions);
+                    List<KeyRanges.Sample> sample = sample(graph, plan.leadingTo(step), records);
+                    found = found.with(step, KeyRanges.boundaries(sample, partitions));
                 }
             }
         }
@@ -73,7 +78,7 @@ final class KeySampler {
                         || action instanceof Action.Union);
     }
 
-    private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps) {
+    private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps, int records) {
         record MapTask(Stage stage, int index) {}
         List<MapTask> tasks = new ArrayList<>();
         for (Stage stage : graph.stages()) {
@@ -96,7 +101,7 @@ final class KeySampler {
                                 graph.plan(),
                                 split,
                                 slice -> storages.apply(slice.uri()).open(slice)),
-                        RECORDS / chosen,
+                        records / chosen,
                         pipeline);
                 pipeline.cleanup(); // a mapper that adds up in memory emits only here
             } catch (RondoException e) {

@@ -26,10 +26,11 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
 
     private static final int MIN_ARENA = 256 << 10;
 
-    /**
-     * Smaller arenas are sorted within the cache and touch less fresh memory; the segments are merged once in any case.
-     */
-    private static final int MAX_SORT_ARENA = 4 << 20;
+    /** Is sorted within the cache, and touches little fresh memory. */
+    private static final int FIRST_SORT_ARENA = 4 << 20;
+
+    /** Holds the records of a split of the default size, so that they are sorted once and need no merge. */
+    private static final int MAX_SORT_ARENA = 80 << 20;
 
     /** Memory of an open segment in a merge: a block and the read-ahead. */
     private static final int OPEN_SEGMENT = 256 << 10;
@@ -54,7 +55,13 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
                 memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn);
     }
 
+    /** The bytes of records that can be sorted in memory in any case. */
     public int sortArena() {
+        return Math.min(FIRST_SORT_ARENA, largestSortArena());
+    }
+
+    /** The same if the {@link #share} grants more. */
+    public int largestSortArena() {
         return (int) Math.max(MIN_ARENA, Math.min(MAX_SORT_ARENA, memoryBytes / 4));
     }
 

@@ -1,16 +1,17 @@
 package io.rondo.engine.segment;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** Reads a range of a file through a buffer. */
-public final class FileSegmentStream extends RefilledStream {
-    private static final int BUFFER = 128 << 10;
+/** Reads a range of a file. It has no buffer, since segments are read in whole blocks. */
+public final class FileSegmentStream extends InputStream {
+    /** The JDK reads through a native buffer of the size that is asked for, and keeps it. */
+    private static final int MAX_READ = 128 << 10;
 
     private final FileChannel channel;
-    private final byte[] buffer;
     private long position;
     private long left;
 
@@ -23,22 +24,26 @@ public final class FileSegmentStream extends RefilledStream {
         this.channel = channel;
         position = offset;
         left = length;
-        buffer = new byte[(int) Math.max(1, Math.min(BUFFER, length))];
     }
 
     @Override
-    protected boolean refill() throws IOException {
-        if (left == 0) {
-            return false;
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
         }
-        int read = channel.read(ByteBuffer.wrap(buffer, 0, (int) Math.min(buffer.length, left)), position);
-        if (read <= 0) {
-            return false;
+        int count = (int) Math.min(left, Math.min(MAX_READ, length));
+        int read = count == 0 ? -1 : channel.read(ByteBuffer.wrap(target, offset, count), position);
+        if (read > 0) {
+            position += read;
+            left -= read;
         }
-        position += read;
-        left -= read;
-        refilled(buffer, 0, read);
-        return true;
+        return read;
     }
 
     @Override

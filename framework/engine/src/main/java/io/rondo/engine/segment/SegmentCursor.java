@@ -1,9 +1,9 @@
 package io.rondo.engine.segment;
 
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** Reads a segment record by record and verifies all checksums; see {@link SegmentWriter} for the format. */
@@ -20,7 +20,9 @@ public final class SegmentCursor implements AutoCloseable {
     private final boolean known;
     private long left;
 
-    public byte[] key = new byte[64];
+    private final ByteOutput keyBytes = new ByteOutput(64);
+
+    public byte[] key = keyBytes.bytes;
     public int keyLength;
     public long prefix;
     public int valueOffset;
@@ -50,18 +52,26 @@ public final class SegmentCursor implements AutoCloseable {
             throw new IOException("damaged segment: a record does not fit its block");
         }
         keyLength = shared + suffix;
-        if (key.length < keyLength) {
-            key = Arrays.copyOf(key, Math.max(keyLength, 2 * key.length));
+        keyBytes.position = shared;
+        keyBytes.write(block, at, suffix);
+        if (key != keyBytes.bytes) {
+            key = keyBytes.bytes;
         }
-        System.arraycopy(block, at, key, shared, suffix);
+        if (shared < Long.BYTES) { // not from the key, since reading what was just written in pieces stalls
+            int sharedBits = Byte.SIZE * shared;
+            prefix = prefix & ~(-1L >>> sharedBits) | KeyOrder.prefix(block, at, suffix, 0) >>> sharedBits;
+        }
         valueOffset = at + suffix;
         at = (int) end;
-        prefix = KeyOrder.prefix(key, 0, keyLength, 0);
         records++;
         return true;
     }
 
     private int varint() throws IOException {
+        return at < blockLength && block[at] >= 0 ? block[at++] : longVarint();
+    }
+
+    private int longVarint() throws IOException {
         int value = 0;
         for (int shift = 0; shift < 35 && at < blockLength; shift += 7) {
             byte b = block[at++];

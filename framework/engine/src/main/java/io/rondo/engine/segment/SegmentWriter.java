@@ -34,8 +34,8 @@ public final class SegmentWriter {
     private final ByteOutput body = new ByteOutput(FIRST);
     private final CRC32C digest = new CRC32C();
     private final SegmentHeader header = new SegmentHeader();
-    private byte[] lastKey = new byte[64];
-    private int lastLength;
+    private final ByteOutput lastKey = new ByteOutput(64);
+    private long lastPrefix;
     private long records;
     private long written;
 
@@ -49,48 +49,47 @@ public final class SegmentWriter {
         records = 0;
         written = 0;
         body.position = 0;
-        lastLength = 0;
+        lastKey.position = 0;
     }
 
     public void write(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
             throws IOException {
-        int shared = 0;
-        if (body.position > 0) {
-            int most = Math.min(lastLength, keyLength);
-            int mismatch = Arrays.mismatch(lastKey, 0, most, key, keyOffset, keyOffset + most);
-            shared = mismatch < 0 ? most : mismatch;
-        }
+        int shared = remember(key, keyOffset, keyLength);
         int suffix = keyLength - shared;
         body.ensure(15 + suffix + valueLength);
-        varint(shared);
-        varint(suffix);
-        varint(valueLength);
-        System.arraycopy(key, keyOffset + shared, body.bytes, body.position, suffix);
-        body.position += suffix;
-        System.arraycopy(value, valueOffset, body.bytes, body.position, valueLength);
-        body.position += valueLength;
-        remember(key, keyOffset, keyLength, shared);
+        if ((shared | suffix | valueLength) <= Byte.MAX_VALUE) {
+            byte[] bytes = body.bytes;
+            int at = body.position;
+            bytes[at] = (byte) shared;
+            bytes[at + 1] = (byte) suffix;
+            bytes[at + 2] = (byte) valueLength;
+            body.position = at + 3;
+        } else {
+            body.writeLength(shared);
+            body.writeLength(suffix);
+            body.writeLength(valueLength);
+        }
+        body.write(key, keyOffset + shared, suffix);
+        body.write(value, valueOffset, valueLength);
         records++;
         if (body.position >= BLOCK) {
             flushBlock();
         }
     }
 
-    private void remember(byte[] key, int offset, int length, int shared) {
-        if (lastKey.length < length) {
-            lastKey = Arrays.copyOf(lastKey, Math.max(length, 2 * lastKey.length));
+    /** Makes this the last key. Returns the number of bytes that it shares with the one before. */
+    private int remember(byte[] key, int offset, int length) {
+        long prefix = KeyOrder.prefix(key, offset, length, 0);
+        int most = Math.min(lastKey.position, length);
+        int shared = Math.min(most, Long.numberOfLeadingZeros(prefix ^ lastPrefix) / Byte.SIZE);
+        if (shared == Long.BYTES) {
+            int mismatch = Arrays.mismatch(lastKey.bytes, shared, most, key, offset + shared, offset + most);
+            shared = mismatch < 0 ? most : shared + mismatch;
         }
-        System.arraycopy(key, offset + shared, lastKey, shared, length - shared);
-        lastLength = length;
-    }
-
-    private void varint(int value) {
-        int rest = value;
-        while ((rest & ~0x7F) != 0) {
-            body.bytes[body.position++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        body.bytes[body.position++] = (byte) rest;
+        lastPrefix = prefix;
+        lastKey.position = shared;
+        lastKey.write(key, offset + shared, length - shared);
+        return shared;
     }
 
     private void flushBlock() throws IOException {
@@ -99,7 +98,7 @@ public final class SegmentWriter {
         out.write(body.bytes, 0, body.position);
         written += SegmentHeader.BYTES + body.position;
         body.position = 0;
-        lastLength = 0;
+        lastKey.position = 0;
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.rondo.engine.sort;
 
 import io.rondo.plan.bytes.ByteOutput;
+import java.lang.ref.WeakReference;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * One array that holds encoded records, one after the other. It grows up to its capacity, so that small tasks take
@@ -13,7 +16,14 @@ final class Arena extends ByteOutput {
 
     private static final int FIRST = 16 << 10;
 
-    private final int capacity;
+    /**
+     * Arrays of enlarged arenas, for later attempts: fresh ones would have to be paged in, zeroed and moved by the
+     * collector. The references are weak, so they keep no memory from other uses.
+     */
+    private static final Queue<WeakReference<byte[]>> SPARE = new ConcurrentLinkedQueue<>();
+
+    private int capacity;
+    private boolean enlarged;
 
     Arena(int capacity) {
         super(new byte[Math.min(FIRST, capacity) + SLACK], 0, Math.min(FIRST, capacity));
@@ -45,6 +55,43 @@ final class Arena extends ByteOutput {
         }
         super.overflow(count + SLACK);
         limit = fits ? Math.min(limit - SLACK, capacity) : limit - SLACK;
+    }
+
+    int capacity() {
+        return capacity;
+    }
+
+    /** Raises the capacity and keeps the records. */
+    void enlarge(int larger) {
+        capacity = larger;
+        enlarged = true;
+        if (bytes.length < larger + SLACK) {
+            byte[] array = spareOrNew(larger + SLACK);
+            System.arraycopy(bytes, 0, array, 0, position);
+            bytes = array;
+        }
+        limit = Math.max(limit, larger);
+    }
+
+    private static byte[] spareOrNew(int length) {
+        for (WeakReference<byte[]> spare; (spare = SPARE.poll()) != null; ) {
+            byte[] array = spare.get();
+            if (array != null && array.length >= length) {
+                return array;
+            }
+        }
+        return new byte[length];
+    }
+
+    /** Gives up the array and the records. Repeatable. */
+    void release() {
+        if (enlarged) {
+            SPARE.add(new WeakReference<>(bytes));
+        }
+        enlarged = false;
+        bytes = new byte[SLACK];
+        position = 0;
+        limit = 0;
     }
 
     void clear() {

@@ -2,13 +2,17 @@ package io.rondo.engine.sort;
 
 /**
  * Reads sorted records into the cache shortly before they are written: their beginning, middle and end. They lie
- * scattered, and one short loop lets the misses overlap.
+ * scattered, and short loops without dependent reads let the misses overlap.
  */
 final class KeyPrefetch {
     private static final int BATCH = 64;
 
     private final PointerSort.Keys keys;
     private final int[] pointers;
+    private final int[] starts = new int[BATCH];
+    private final int[] lengths = new int[BATCH];
+    /** The first index whose record has not been read. */
+    private int ahead;
     /** The sum of the bytes that were read. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
     private int touched;
@@ -20,14 +24,24 @@ final class KeyPrefetch {
 
     /** The pointer at an index. Those up to {@code end} (exclusive) are sorted, and are asked for next. */
     int pointer(int index, int end) {
-        if (index % BATCH == 0) {
-            byte[] bytes = keys.bytes();
-            for (int i = index; i < Math.min(end, index + BATCH); i++) {
-                int start = keys.offset(pointers[i]);
-                int length = keys.recordLength(pointers[i]);
-                touched += bytes[start] + bytes[start + length / 2] + bytes[start + length]; // the arena has slack
-            }
+        if (index >= ahead) {
+            read(index, Math.min(BATCH, end - index));
         }
         return pointers[index];
+    }
+
+    private void read(int from, int count) {
+        for (int i = 0; i < count; i++) {
+            starts[i] = keys.offset(pointers[from + i]);
+            lengths[i] = keys.recordLength(pointers[from + i]);
+        }
+        byte[] bytes = keys.bytes();
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            int start = starts[i];
+            sum += bytes[start] + bytes[start + (lengths[i] >> 1)] + bytes[start + lengths[i]]; // the arena has slack
+        }
+        touched += sum;
+        ahead = from + count;
     }
 }

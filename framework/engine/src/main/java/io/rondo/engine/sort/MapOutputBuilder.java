@@ -42,7 +42,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
         this.merge = new SpillMerge<>(shape);
         boolean folds = shape.fold().isPresent();
         int arena = folds ? settings.foldArena() : settings.sortArena();
-        this.buffer = folds ? new FoldBuffer<>(shape, arena) : new SortBuffer<>(shape, arena);
+        this.buffer = folds ? new FoldBuffer<>(shape, arena) : new SortBuffer<>(shape, settings);
         this.batch =
                 buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, shape.keys(), this::spill) : null;
         this.fanIn = settings.fanIn();
@@ -118,6 +118,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
 
     @Override
     public void close() throws IOException {
+        buffer.release();
         try (spills) {
             if (!finished) {
                 Files.deleteIfExists(file);

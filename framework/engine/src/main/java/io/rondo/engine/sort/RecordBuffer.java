@@ -22,4 +22,7 @@ interface RecordBuffer<K, V> {
     List<MapOutput.Segment> write(OutputStream out) throws IOException;
 
     void clear();
+
+    /** Called after the last use. */
+    default void release() {}
 }

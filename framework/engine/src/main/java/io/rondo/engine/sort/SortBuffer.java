@@ -1,5 +1,6 @@
 package io.rondo.engine.sort;
 
+import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.SegmentWriter;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -11,30 +12,62 @@ import java.util.List;
 
 /**
  * Holds records without a fold. Key and value are encoded at the arena's tail, an index entry points to them, and the
- * index is sorted by partition and key when the spill is written.
+ * index is sorted by partition and key when the spill is written. The arena grows as far as memory is granted, since
+ * merging spills costs more than gathering records from outside the cache.
  *
  * <p>An entry has three ints: the position of the key, its length, and the length of the value, which follows the key.
  */
 final class SortBuffer<K, V> implements RecordBuffer<K, V> {
     private static final int ENTRY = 3;
-    /** Bytes of the arena for each entry. The index and the arrays for sorting take twice as many for an entry. */
-    private static final int ARENA_PER_ENTRY = 20;
+    /** Bytes for each entry in the index and in the arrays for sorting, which may take twice the first arena, or once a larger one. */
+    private static final int ENTRY_MEMORY = 40;
+
+    /** Few steps, since each leaves a large array behind. */
+    private static final int GROWTH = 5;
+
+    /** Records for each call: a method that is called often is compiled much sooner than one long loop. */
+    private static final int STRIDE = 64;
 
     private final ShuffleShape<K, V> shape;
+    private final DataSettings settings;
     private final Arena arena;
-    private final int maxEntries;
+    private int maxEntries;
     private int[] index = new int[ENTRY * 1024];
     private int[] partitions = new int[1024];
     private int entries;
 
-    SortBuffer(ShuffleShape<K, V> shape, int arenaBytes) {
+    SortBuffer(ShuffleShape<K, V> shape, DataSettings settings) {
         this.shape = shape;
-        this.arena = new Arena(arenaBytes);
-        this.maxEntries = Math.max(1024, arenaBytes / ARENA_PER_ENTRY);
+        this.settings = settings;
+        this.arena = new Arena(settings.sortArena());
+        this.maxEntries = 2 * arena.capacity() / ENTRY_MEMORY;
     }
 
     @Override
     public boolean add(K key, V value) {
+        while (!addIfRoom(key, value)) {
+            if (!enlarge()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Not for small records: they would fill the index and be merged anyway, and are sorted faster within the cache. */
+    private boolean enlarge() {
+        if (arena.position < entries * ENTRY_MEMORY) {
+            return false;
+        }
+        int larger = Math.min(settings.largestSortArena(), GROWTH * arena.capacity());
+        if (larger == arena.capacity() || !settings.share().acquire(2L * (larger - arena.capacity()))) {
+            return false;
+        }
+        arena.enlarge(larger);
+        maxEntries = Math.max(maxEntries, larger / ENTRY_MEMORY);
+        return true;
+    }
+
+    private boolean addIfRoom(K key, V value) {
         if (entries == maxEntries) {
             return false;
         }
@@ -114,16 +147,28 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
             int to = buckets.start(partition + 1);
             sort.sort(buckets.pointers(), from, to);
             writer.begin();
-            for (int i = from; i < to; i++) {
-                int entry = ENTRY * sorted.pointer(i, to);
-                int keyAt = index[entry];
-                int keyLength = index[entry + 1];
-                writer.write(arena.bytes, keyAt, keyLength, arena.bytes, keyAt + keyLength, index[entry + 2]);
+            for (int i = from; i < to; i += STRIDE) {
+                write(sorted, i, Math.min(to, i + STRIDE), to, writer);
             }
             segments.add(writer.end(offset));
             offset += segments.get(partition).length();
         }
         return segments;
+    }
+
+    private void write(KeyPrefetch sorted, int from, int to, int end, SegmentWriter writer) throws IOException {
+        for (int i = from; i < to; i++) {
+            int entry = ENTRY * sorted.pointer(i, end);
+            int keyAt = index[entry];
+            int keyLength = index[entry + 1];
+            writer.write(arena.bytes, keyAt, keyLength, arena.bytes, keyAt + keyLength, index[entry + 2]);
+        }
+    }
+
+    @Override
+    public void release() {
+        arena.release();
+        entries = 0;
     }
 
     @Override

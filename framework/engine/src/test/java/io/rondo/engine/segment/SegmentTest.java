@@ -43,6 +43,7 @@ class SegmentTest {
         try (SegmentCursor cursor = new SegmentCursor(TestSegments.source(segment))) {
             while (cursor.next()) {
                 pairs.add(Pair.of(cursor));
+                assertEquals(KeyOrder.prefix(cursor.key, 0, cursor.keyLength, 0), cursor.prefix);
             }
         }
         return pairs;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.engine.resources.DataSettings;
+import io.rondo.engine.resources.WorkerMemory;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.TestSegments;
 import java.io.IOException;
@@ -50,6 +51,26 @@ class MapOutputBuilderTest {
         assertEquals(outputs.get(0), outputs.get(1));
         assertEquals(outputs.get(0), outputs.get(2));
         assertEquals(0, TestSegments.files(directory.resolve("scratch")));
+    }
+
+    /** The last attempt gets the array that the one before has left, with its bytes. */
+    @Test
+    void theBufferGrowsOnlyAsFarAsMemoryIsGranted() throws IOException {
+        List<List<MapOutput.Segment>> outputs = new ArrayList<>();
+        for (long granted : new long[] {0, 200 << 20, 200 << 20}) {
+            Path scratch = directory.resolve("scratch");
+            DataSettings settings = new DataSettings(40 << 20, scratch, new WorkerMemory(granted, 1).open());
+            try (MapOutputBuilder<String, Long> builder = new MapOutputBuilder<>(
+                    TestSegments.words(null, 3), settings, directory.resolve("map-output"), new AttemptTimer())) {
+                for (long i = 0; i < 6_000; i++) {
+                    builder.emit(i * 7_919 % 1_000 + "x".repeat(1_000), i);
+                }
+                assertEquals(granted == 0 ? 1 : 0, TestSegments.files(scratch));
+                outputs.add(builder.finish().segments());
+            }
+        }
+        assertEquals(outputs.get(0), outputs.get(1));
+        assertEquals(outputs.get(0), outputs.get(2));
     }
 
     @Test
