@@ -51,8 +51,9 @@ final class Merger implements AutoCloseable {
             return false;
         }
         if (started) {
-            advance(tree[0]);
-            replay(tree[0]);
+            if (advance(tree[0])) {
+                replay(tree[0]);
+            }
         } else {
             started = true;
             for (int i = 0; i < cursors.length; i++) {
@@ -67,9 +68,13 @@ final class Merger implements AutoCloseable {
         return cursors[tree[0]];
     }
 
-    private void advance(int cursor) throws IOException {
+    /** Returns false if the cursor is known to have the same key again, so that a winner stays the winner. */
+    private boolean advance(int cursor) throws IOException {
         SegmentCursor record = cursors[cursor];
         if (record.next()) {
+            if (record.repeatsKey) {
+                return false;
+            }
             firsts[cursor] = record.prefix ^ Long.MIN_VALUE;
             seconds[cursor] = KeyOrder.prefix(record.key, 0, record.keyLength, Long.BYTES) ^ Long.MIN_VALUE;
         } else {
@@ -77,6 +82,7 @@ final class Merger implements AutoCloseable {
             firsts[cursor] = Long.MAX_VALUE;
             seconds[cursor] = Long.MAX_VALUE;
         }
+        return true;
     }
 
     private void build() {

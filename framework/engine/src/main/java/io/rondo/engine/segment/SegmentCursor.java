@@ -25,6 +25,9 @@ public final class SegmentCursor implements AutoCloseable {
     public byte[] key = keyBytes.bytes;
     public int keyLength;
     public long prefix;
+    /** True only if the key is that of the record before. It may be false for such a key too. */
+    public boolean repeatsKey;
+
     public int valueOffset;
     public int valueLength;
 
@@ -51,6 +54,17 @@ public final class SegmentCursor implements AutoCloseable {
         if (!fits || (long) shared + suffix > MAX_KEY) {
             throw new IOException("damaged segment: a record does not fit its block");
         }
+        repeatsKey = suffix == 0 && shared == keyLength && shared > 0;
+        if (!repeatsKey) {
+            readKey(shared, suffix);
+        }
+        valueOffset = at + suffix;
+        at = (int) end;
+        records++;
+        return true;
+    }
+
+    private void readKey(int shared, int suffix) {
         keyLength = shared + suffix;
         keyBytes.position = shared;
         keyBytes.write(block, at, suffix);
@@ -61,10 +75,6 @@ public final class SegmentCursor implements AutoCloseable {
             int sharedBits = Byte.SIZE * shared;
             prefix = prefix & ~(-1L >>> sharedBits) | KeyOrder.prefix(block, at, suffix, 0) >>> sharedBits;
         }
-        valueOffset = at + suffix;
-        at = (int) end;
-        records++;
-        return true;
     }
 
     private int varint() throws IOException {

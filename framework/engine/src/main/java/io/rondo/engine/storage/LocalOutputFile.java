@@ -51,7 +51,8 @@ final class LocalOutputFile implements OutputFile {
             if (written <= CACHED_BYTES && written + length > CACHED_BYTES) {
                 head = (int) (CACHED_BYTES - written);
                 writeCached(source, offset, head);
-                uncached = UncachedWriter.open(disk, path, channel, CACHED_BYTES, background).orElse(null);
+                uncached = UncachedWriter.open(disk, path, channel, CACHED_BYTES, background)
+                        .orElse(null);
             }
             written += length;
             if (uncached != null) {

@@ -49,7 +49,8 @@ final class UncachedWriter implements AutoCloseable {
      * @param cached an ordinary channel of the file, which the caller forces and closes
      * @param position the file's length, in whole mebibytes
      */
-    static Optional<UncachedWriter> open(DiskOperations disk, Path path, FileChannel cached, long position, BackgroundStep background) {
+    static Optional<UncachedWriter> open(
+            DiskOperations disk, Path path, FileChannel cached, long position, BackgroundStep background) {
         if (!WRITERS.tryAcquire()) {
             return Optional.empty();
         }

@@ -33,7 +33,8 @@ class LocalOutputFileTest {
         new Random(1).nextBytes(PIECE);
     }
 
-    private static LocalOutputFile create(Path path, DiskOperations cached, DiskOperations uncached) throws IOException {
+    private static LocalOutputFile create(Path path, DiskOperations cached, DiskOperations uncached)
+            throws IOException {
         return new LocalOutputFile(
                 uncached, path, cached.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
@@ -84,7 +85,8 @@ class LocalOutputFileTest {
 
         assertEquals(
                 path + ": " + DiskFaults.BROKEN,
-                assertThrows(IOException.class, () -> writeAndClose(file, 4 << 20)).getMessage());
+                assertThrows(IOException.class, () -> writeAndClose(file, 4 << 20))
+                        .getMessage());
     }
 
     @Test
