@@ -50,7 +50,8 @@ class LocalOutputFileTest {
     private static void assertWhole(Path path, int length) throws IOException {
         assertEquals(length, Files.size(path));
         try (InputStream in = Files.newInputStream(path)) {
-            for (byte[] read; (read = in.readNBytes(PIECE.length)).length > 0; ) {
+            for (int at = 0; at < length; at += PIECE.length) {
+                byte[] read = in.readNBytes(PIECE.length);
                 assertEquals(-1, Arrays.mismatch(read, 0, read.length, PIECE, 0, read.length));
             }
         }
