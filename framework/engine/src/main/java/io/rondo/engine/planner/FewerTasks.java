@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * Gives a job that works on batches in this process fewer, longer tasks. A task that reads a few columns of a split is
  * over so soon that starting it would be a good part of its time, and more tasks than slots gain nothing here. Tasks that
- * write an output stay as they are, since each leaves a file.
+ * write an output stay as they are, since each leaves a file, except those that sort a small result.
  */
 record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
     /** A task does the work of so many at most. */
@@ -21,6 +21,9 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
 
     /** Splits of many small files take long enough. */
     private static final int MAX_SLICES = 16;
+
+    /** The estimated bytes of a small result, for one slot. With more slots, a wrong estimate costs more. */
+    private static final long SMALL_RESULT = 128 << 20;
 
     /** Merges neighbouring splits of the inputs that are read as columns. */
     List<List<InputSplit>> splits(List<List<InputSplit>> byInput) {
@@ -54,7 +57,7 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
         return merged;
     }
 
-    /** Lowers the number of partitions of shuffles that are not sorted, unless the submitter has set it. */
+    /** Lowers the number of partitions of shuffles that are not sorted or are small, unless the submitter has set it. */
     JobSizes partitions(JobSizes sizes) {
         List<JobSizes.StepSize> steps = new ArrayList<>(sizes.steps());
         for (Step step : plan.steps()) {
@@ -64,6 +67,8 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
                         step.id(),
                         new JobSizes.StepSize(
                                 size.bytes(), fewer(size.partitions(), reducers.slots()), size.boundaries()));
+            } else if (reducers.given() == 0 && sortsFolded(step) && size.bytes() < SMALL_RESULT / reducers.slots()) {
+                steps.set(step.id(), new JobSizes.StepSize(size.bytes(), 1, size.boundaries()));
             }
         }
         return new JobSizes(
@@ -74,6 +79,16 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
                 sizes.mergeWidth(),
                 sizes.batches(),
                 sizes.keyFilters());
+    }
+
+    /** Several tasks for such a sort need two more stages: one chooses key ranges, and one sends the records again. */
+    private boolean sortsFolded(Step step) {
+        return step.action() instanceof Action.Gather sort
+                && sort.format().totalOrder()
+                && plan.leadingTo(step.id()).stream()
+                        .anyMatch(id -> id != step.id()
+                                && plan.steps().get(id).action() instanceof Action.Gather earlier
+                                && earlier.format().fold().isPresent());
     }
 
     /** A multiple of the slots, so that all are busy to the end. */

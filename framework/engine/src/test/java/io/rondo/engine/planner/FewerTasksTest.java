@@ -10,7 +10,10 @@ import io.rondo.api.io.InputFormat;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Layouts;
+import io.rondo.plan.stage.Stage;
+import io.rondo.plan.stage.StageGraph;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -63,5 +66,27 @@ class FewerTasksTest {
     @Test
     void tasksThatWriteKeepTheirSplits() {
         assertEquals(20, slicesOfTasks(20, sales -> sales.map(Sale::shop)).size());
+    }
+
+    private static int tasksOfSort(
+            long megabytes, ReducerCount reducers, Function<Dataset<Long, Sale>, Dataset<?, ?>> steps) {
+        Input<Long, Sale> sales = new Input<>(List.of("in"), UNREAD, Long.class, Sale.class);
+        JobPlan plan = Plans.define((all, args) -> steps.apply(all.read(sales)).write(Text.table("out")), List.of());
+        FileSlice file = new FileSlice("file:/in", "", 0, megabytes << 20, megabytes << 20, List.of());
+        JobSizes sizes = SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, 0);
+        List<Stage> stages = StageGraph.of(plan, new FewerTasks(plan, new Layouts(plan), reducers).partitions(sizes))
+                .stages();
+        return stages.get(stages.size() - 1).tasks();
+    }
+
+    @Test
+    void oneTaskSortsASmallResultOfAFold() {
+        Function<Dataset<Long, Sale>, Dataset<?, ?>> counts =
+                sales -> sales.groupBy(Sale::shop).count().sortedBy(count -> count);
+        assertEquals(1, tasksOfSort(500, new ReducerCount(0, 2), counts));
+        assertEquals(2, tasksOfSort(1000, new ReducerCount(0, 2), counts));
+        assertEquals(16, tasksOfSort(500, new ReducerCount(0, 16), counts));
+        assertEquals(3, tasksOfSort(500, new ReducerCount(3, 2), counts));
+        assertEquals(2, tasksOfSort(50, new ReducerCount(0, 2), sales -> sales.sortedBy(Sale::shop)));
     }
 }
