@@ -46,7 +46,7 @@ public final class TaskBinding {
                 throw new IllegalStateException("A lookup can be asked only within a later step, on the task's thread."
                         + " Let the step's lambda capture it, or give it to the mapper's constructor.");
             }
-            return table.find(key) ? (V) table.next() : null;
+            return (V) table.get(key);
         };
     }
 

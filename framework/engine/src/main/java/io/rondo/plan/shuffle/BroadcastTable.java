@@ -5,6 +5,7 @@ import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Copies;
+import io.rondo.plan.codec.ImmutableTypes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -225,6 +226,7 @@ public final class BroadcastTable {
         private final ByteOutput encoded = new ByteOutput(64);
         private final ByteInput entry = new ByteInput();
         private int address;
+        private Object ofNoKey;
         /** The sum of prefetched bytes. Without it, the compiler would not read them. */
         @SuppressWarnings("unused")
         private int touched;
@@ -232,6 +234,21 @@ public final class BroadcastTable {
         private Reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
             this.keyCodec = keyCodec;
             this.valueCodec = valueCodec;
+        }
+
+        /**
+         * The first value of a key, or null. An aggregate of all records has no key and is asked for each record, so it
+         * is decoded only once, unless it can be changed.
+         */
+        public Object get(Object key) {
+            if (key == null && ofNoKey != null) {
+                return ofNoKey;
+            }
+            Object value = find(key) ? next() : null;
+            if (key == null && value != null && ImmutableTypes.isImmutable(value)) {
+                ofNoKey = value;
+            }
+            return value;
         }
 
         /** Moves to the values of a key, and returns whether it has any. Null has none, unless the keys are Void. */

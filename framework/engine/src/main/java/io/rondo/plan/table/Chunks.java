@@ -50,12 +50,16 @@ public final class Chunks {
     /** The dates of so many packed numbers, 16 years, are kept to be shared between rows. */
     private static final int KEPT_DATES = 1 << 13;
 
+    /** So many short strings are kept to be shared between the rows of all chunks. */
+    private static final int KEPT_STRINGS = 1 << 10;
+
     private final Schema schema;
     private final ByteOutput out = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final String[] strings = new String[SLOTS];
     private LocalDate[] dates;
+    private String[] shared;
     private long objectBytes;
 
     public Chunks(Schema schema) {
@@ -247,8 +251,24 @@ public final class Chunks {
         }
         String text = (String) codec.read(in);
         if (first < NOT_KEPT) {
+            text = share(text);
             strings[first - SLOTS] = text;
         }
+        return text;
+    }
+
+    /** A column with few values then has few objects, which stay in the processor's cache and are equal at a glance. */
+    private String share(String text) {
+        shared = shared == null ? new String[KEPT_STRINGS] : shared;
+        int first = (int) KeyHashes.mix(text.hashCode()) & (KEPT_STRINGS - 2);
+        for (int slot = first; slot < first + 2; slot++) { // two slots, so that two values do not evict each other
+            String kept = shared[slot];
+            if (kept != null && kept.hashCode() == text.hashCode() && kept.equals(text)) {
+                return kept;
+            }
+        }
+        shared[first + 1] = shared[first];
+        shared[first] = text;
         return text;
     }
 }

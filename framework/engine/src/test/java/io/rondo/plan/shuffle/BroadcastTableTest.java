@@ -1,6 +1,8 @@
 package io.rondo.plan.shuffle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.plan.codec.Codec;
@@ -48,6 +50,18 @@ class BroadcastTableTest {
         List<String> keys = collidingKeys();
         add(keys.get(0), "value");
         assertEquals(List.of(), values(builder.build(), keys.get(1)));
+    }
+
+    @Test
+    void theValueOfNoKeyIsSharedOnlyIfItCannotChange() {
+        builder.add(bytes(""), 0, bytes("total"), 0, 5);
+        BroadcastTable table = builder.build();
+        Codec<Object> noKeys = Codecs.key(DataType.of(Void.class));
+        BroadcastTable.Reader texts = table.reader(noKeys, strings);
+        assertEquals("total", texts.get(null));
+        assertSame(texts.get(null), texts.get(null));
+        BroadcastTable.Reader arrays = table.reader(noKeys, Codecs.value(DataType.of(byte[].class)));
+        assertNotSame(arrays.get(null), arrays.get(null));
     }
 
     private static List<String> collidingKeys() {
