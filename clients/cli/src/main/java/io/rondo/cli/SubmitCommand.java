@@ -51,6 +51,7 @@ public final class SubmitCommand extends Command {
     }
 
     public static void main(String[] args) {
+        HeadStart.begin();
         new SubmitCommand().start(args);
     }
 

@@ -34,6 +34,7 @@ final class TrainingRun {
     /** @param args the directory to work in */
     public static void main(String[] args)
             throws GeneralSecurityException, IOException, InterruptedException, JobFailed {
+        HeadStart.begin();
         Path directory = Path.of(args[0]);
         Path input = Files.writeString(directory.resolve("in"), "some words\n");
         boolean succeeded =
@@ -49,10 +50,7 @@ final class TrainingRun {
     }
 
     private static boolean submit(String... words) {
-        String[] quietly = new String[words.length + 1];
-        quietly[0] = "--quiet";
-        System.arraycopy(words, 0, quietly, 1, words.length);
-        return new SubmitCommand().execute(quietly) == ExitCode.SUCCEEDED;
+        return new SubmitCommand().execute(words) == ExitCode.SUCCEEDED;
     }
 
     /** Loads the classes of TLS, which each task's process on a network needs. */

@@ -59,6 +59,12 @@ final class TrainingTables {
                             parquet,
                             directory.resolve("answer").toString(),
                             directory.resolve("copy").toString());
+            rondo.setting(SettingKey.BATCH_THRESHOLD.key(), "0")
+                    .setting(SettingKey.REDUCERS.key(), "2")
+                    .run(
+                            Shares.class,
+                            parquet + "{,.parquet}",
+                            directory.resolve("shares").toString());
         }
     }
 
@@ -99,6 +105,33 @@ final class TrainingTables {
                     .top(ROWS, Summary::items)
                     .sortedBy(summary -> new Rank(summary.amount(), summary.name()))
                     .write(Csv.rows(args.get(2)));
+        }
+    }
+
+    /** Has single aggregates, asks for a total of its own rows, and sorts in several tasks. */
+    static final class Shares implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<Long, Item> items = plan.read(Parquet.rows(args.get(0), Item.class));
+            Lookup<Void, Double> mean = items.aggregate(mean(Item::amount)).lookup();
+            Lookup<Integer, Long> names = items.groupBy(Item::kind)
+                    .aggregate(countDistinct(Item::name))
+                    .lookup();
+            Lookup<Integer, Double> most =
+                    items.groupBy(Item::kind).aggregate(max(Item::amount)).lookup();
+            Dataset<String, Rank> ranks = items.antiJoin(items.filter(item -> item.id() == 0), Item::id, Item::id)
+                    .filter(item -> names.get(item.kind()) < most.get(item.kind()) + mean.get(null))
+                    .leftJoin(items, Item::id, Item::id, (item, same) -> item)
+                    .map(item -> new Rank(item.amount(), item.name()))
+                    .groupBy(Rank::name)
+                    .aggregate(sum(rank -> rank.amount() / 2))
+                    .mapWithKey((name, amount) -> new Rank(amount, name));
+            Lookup<Void, Double> total = ranks.aggregate(sum(Rank::amount)).lookup();
+            Lookup<Void, Long> count = ranks.aggregate(count()).lookup();
+            ranks.filter(rank -> rank.amount() * count.get(null) < 2 * total.get(null))
+                    .sortedByDescending(Rank::amount)
+                    .write(Csv.rows(args.get(1) + "-all"));
+            ranks.sortedBy(rank -> rank).limit(1).write(Csv.rows(args.get(1) + "-first"));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.dfs.placement;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +86,10 @@ final class SlotTableBuilder {
     }
 
     void fill() {
+        if (nodes.size() == 1) { // as in each run without a cluster, which waits for this table
+            Arrays.fill(rows, 0);
+            return;
+        }
         for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
             for (int node = 0; node < deficit.length; node++) {
                 deficit[node] += perSlot[node];

@@ -67,7 +67,9 @@ public final class JobPreparation {
     private JobSubmission prepared(JobRequest request, PlanningListener listener) {
         PlannedJob job =
                 new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)), listener);
-        JobSubmission submission = submission(request, job, new Artifacts(store.get(), paths.local()));
+        // Local files are not uploaded, so the store may go on starting until the job file is ready.
+        JobSubmission submission =
+                submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));
         write(
                 submission.jobFile(),
                 Wire.of(JobFile.class)
