@@ -77,7 +77,7 @@ final class BenchmarkTable {
 
     BenchmarkRow row(String name) throws IOException, InterruptedException {
         return switch (name) {
-            case "csv-query" -> tpch.csvQuery(name, builtBaseline());
+            case "csv-query" -> tpch.csvQuery(name, builtBaseline("bin/submit"));
             case "csv-to-parquet" -> tpch.csvToParquet(name);
             case "small" -> small();
             case "warm" -> warm();
@@ -109,9 +109,9 @@ final class BenchmarkTable {
     }
 
     /** A checkout builds itself at its first command, which must not be a measured one. */
-    private Optional<SystemCommands> builtBaseline() throws IOException, InterruptedException {
+    private Optional<SystemCommands> builtBaseline(String command) throws IOException, InterruptedException {
         if (baseline.isPresent()) {
-            List<String> help = List.of(baseline.get().resolve("bin/submit").toString(), "--help");
+            List<String> help = List.of(baseline.get().resolve(command).toString(), "--help");
             MeasuredProcess.run(help, directory, directory.resolve("log-baseline"));
         }
         return baseline.map(checkout -> new SystemCommands(checkout, directory));
@@ -120,7 +120,8 @@ final class BenchmarkTable {
     private BenchmarkRow small() throws IOException, InterruptedException {
         Path input = inputs.text(1_000_000);
         List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "wordcount", input)));
-        builtBaseline().ifPresent(other -> all.add(other.rondo(other.nameOfCheckout(), "wordcount", input)));
+        builtBaseline("bin/submit")
+                .ifPresent(other -> all.add(other.rondo(other.nameOfCheckout(), "wordcount", input)));
         all.add(systems.spark("wordcount", input));
         all.add(systems.hadoop("local", "wordcount", input));
         all.add(systems.hadoop("yarn", "wordcount", input));
@@ -315,14 +316,13 @@ final class BenchmarkTable {
                         systems.rondoProgram("Rondo, nine tenths in one part", SkewedCount.class, "skewed", input)));
     }
 
-    private BenchmarkRow store(String name, String durability, String how) {
+    private BenchmarkRow store(String name, String durability, String how) throws IOException, InterruptedException {
+        List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", durability, scale)));
+        builtBaseline("bin/benchmark")
+                .ifPresent(other -> all.add(other.rondoStore(other.nameOfCheckout(), durability, scale)));
+        all.add(systems.hdfsStore("HDFS 3.4.2", durability, scale));
         return new BenchmarkRow(
-                name,
-                "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how,
-                false,
-                List.of(
-                        systems.rondoStore("Rondo", durability, scale),
-                        systems.hdfsStore("HDFS 3.4.2", durability, scale)));
+                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how, false, all);
     }
 
     private static String megabytes(Path file) throws IOException {
