@@ -78,17 +78,23 @@ class ArchitectureTest {
             new Confinement("TPC-H's generator", List.of("io.trino.tpch.."), "io.rondo.examples.tpch"),
             new Confinement("Prometheus", List.of("io.prometheus.."), "io.rondo.command.monitoring"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
-            new Confinement("Commons Compress", List.of("org.apache.commons.compress.."), "io.rondo.compression.."),
+            new Confinement(
+                    "Commons Compress",
+                    List.of("org.apache.commons.compress.."),
+                    "io.rondo.compression..",
+                    "io.rondo.formats.avro"),
             new Confinement(
                     "zstd-jni",
                     List.of("com.github.luben.."),
                     "io.rondo.compression.zstd",
+                    "io.rondo.formats.avro",
                     "io.rondo.formats.parquet.."),
             new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
+            new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.avro", "io.rondo.formats.parquet.."),
             new Confinement(
-                    "Parquet, Snappy and Brotli",
-                    List.of("org.apache.parquet..", "org.xerial..", "org.brotli.."),
+                    "Parquet and Brotli",
+                    List.of("org.apache.parquet..", "org.brotli.."),
                     "io.rondo.formats.parquet.."),
             new Confinement(
                     "Hadoop",

@@ -40,6 +40,14 @@ public record RecordLimit(int bytes) {
         return limit == null ? of(0) : limit;
     }
 
+    /**
+     * The size of the largest block or page of a binary format. It holds many rows, however low the limit of each is, so
+     * it is refused only if it would also take more than half of the heap.
+     */
+    public int blockBytes() {
+        return Math.max(bytes, atMost(Runtime.getRuntime().maxMemory() / 2).bytes);
+    }
+
     /** Makes this the thread's {@linkplain #current current} limit. */
     public Use use() {
         RecordLimit before = OF_THREAD.get();

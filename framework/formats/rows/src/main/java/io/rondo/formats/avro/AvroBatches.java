@@ -8,8 +8,8 @@ import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,6 +31,7 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
         void read(Decoder in, int row) throws IOException;
     }
 
+    private final RecordLimit limit = RecordLimit.current();
     private final RowType<?> type;
     private final Column[] columns;
     private final long[] blocks = new long[Column.BATCH_ROWS];
@@ -107,7 +108,7 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
         fields.stream().filter(field -> positions[field] >= 0).forEach(field -> {
             int position = positions[field];
             readers[position] = new AvroColumn(
-                    schemas[position], type.fields().get(field).type(), columns[field], fields.cardinality());
+                    schemas[position], type.fields().get(field).type(), columns[field], fields.cardinality(), blocks());
         });
         return (in, row) -> {
             BadValue first = null;
@@ -163,15 +164,26 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
 
     @Override
     void decode(Decoder in) throws IOException {
-        InputStream block = ((BinaryDecoder) in).inputStream();
-        int before = block.available();
+        int before = blocks().remaining();
+        if (before > limit.bytes()) {
+            requireShortRow(before);
+        }
         problem = null;
         try {
             reader.read(in, filled);
         } catch (BadValue e) {
             problem = e;
         }
-        batchBytes += before - block.available();
+        batchBytes += before - blocks().remaining();
+    }
+
+    /** Measures the next row before memory is taken for its values. */
+    private void requireShortRow(int remaining) throws IOException {
+        BinaryDecoder ahead = blocks().lookAhead();
+        GenericDatumReader.skip(schema(), ahead);
+        if (remaining - ahead.inputStream().available() > limit.bytes()) {
+            throw new BadValue(limit.exceededBy("the row"));
+        }
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import org.apache.avro.Schema;
 import org.apache.avro.io.Decoder;
-import org.apache.avro.util.Utf8;
 
 /**
  * Decodes a field of a file's rows into a column. Numbers get there without a box, and repeated strings and dates are
@@ -35,29 +34,31 @@ final class AvroColumn {
     private final Column column;
     private final ScalarType scalar;
     private final Route route;
+    private final AvroBlocks blocks;
 
     // What the route needs; the others are null.
     private AvroColumn[] branches;
     private ValueReader objects;
     private ValueCache strings;
-    private Utf8 text;
+    private byte[] shortText;
     private LocalDate[] dates;
     private int[] days;
 
     /** @param columns how many columns are read beside each other */
-    AvroColumn(Schema schema, ColumnType type, Column column, int columns) {
+    AvroColumn(Schema schema, ColumnType type, Column column, int columns, AvroBlocks blocks) {
+        this.blocks = blocks;
         this.column = column;
         scalar = type instanceof ScalarType single ? single : null;
         route = route(schema, scalar);
         switch (route) {
             case UNION ->
                 branches = schema.getTypes().stream()
-                        .map(branch -> new AvroColumn(branch, type, column, columns))
+                        .map(branch -> new AvroColumn(branch, type, column, columns, blocks))
                         .toArray(AvroColumn[]::new);
             case STRING -> {
                 strings = new ValueCache(
                         (bytes, start, end) -> new String(bytes, start, end - start, StandardCharsets.UTF_8), columns);
-                text = new Utf8(new byte[ValueCache.KEY_BYTES]);
+                shortText = new byte[ValueCache.KEY_BYTES];
             }
             case DATE -> {
                 dates = new LocalDate[DATE_SLOTS];
@@ -104,13 +105,19 @@ final class AvroColumn {
             case LONG -> setWhole(row, in.readLong());
             case FLOAT -> setFloat(row, in.readFloat());
             case DOUBLE -> column.setNumber(row, Double.doubleToRawLongBits(in.readDouble()));
-            case STRING -> {
-                text = in.readString(text);
-                column.objects[row] = strings.get(text.getBytes(), 0, text.getByteLength());
-            }
+            case STRING -> column.objects[row] = string(in);
             case DATE -> column.objects[row] = date(in.readInt());
             default -> column.set(row, objects.read(in));
         }
+    }
+
+    private Object string(Decoder in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length >= shortText.length) {
+            return blocks.readText(length);
+        }
+        in.readFixed(shortText, 0, length);
+        return strings.get(shortText, 0, length);
     }
 
     private void setWhole(int row, long number) {

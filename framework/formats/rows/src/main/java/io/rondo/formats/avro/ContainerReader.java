@@ -8,57 +8,48 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Objects;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileConstants;
 import org.apache.avro.file.DataFileReader;
 import org.apache.avro.file.SeekableInput;
-import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.Decoder;
 
 /** Reads the blocks of a container file whose preceding sync marker begins in a slice, as Hadoop does. */
 abstract class ContainerReader implements Closeable {
-    private final InputFile file;
+    private final Schema schema;
+    private final AvroBlocks blocks;
+
+    /** The slice's blocks begin before this position. */
     private final long end;
-    private final DataFileReader<Object> container;
+
     private long block;
+    private long rows;
     private long rowInBlock = -1;
 
     ContainerReader(InputFile file, FileSlice slice) throws IOException {
-        this.file = file;
-        end = slice.start() + slice.length();
+        end = Math.min(file.length(), slice.start() + slice.length() + DataFileConstants.SYNC_SIZE);
         if (!Arrays.equals(DataFileConstants.MAGIC, FileStreams.bytes(file, 0, DataFileConstants.MAGIC.length))) {
             throw new BadValue("it does not begin as an Avro container file does");
         }
-        container = new DataFileReader<>(new Seekable(file), new DatumReader<>() {
-            @Override
-            public void setSchema(Schema schema) {}
-
-            @Override
-            public Object read(Object reuse, Decoder in) throws IOException {
-                decode(in);
-                requireCountedRows((BinaryDecoder) in);
-                return reuse;
+        try (var header = new DataFileReader<>(new Seekable(file), new NoRows())) {
+            schema = header.getSchema();
+            byte[] marker = markerBefore(file, header.previousSync());
+            if (!Arrays.equals(marker, markerBefore(file, file.length()))) {
+                throw new BadValue("it was cut short, or is still being written");
             }
-        });
-        // The library takes a block that was cut short for the end of the file.
-        if (!Arrays.equals(markerBefore(container.previousSync()), markerBefore(file.length()))) {
-            throw new BadValue("it was cut short, or is still being written");
-        }
-        if (slice.start() > container.previousSync() - DataFileConstants.SYNC_SIZE) {
-            container.sync(slice.start());
-        }
-        block = container.previousSync();
-    }
-
-    /** No checksum covers a block's count, and the library checks it only when it goes on to the next block. */
-    private void requireCountedRows(BinaryDecoder in) throws IOException {
-        if (rowInBlock + 1 == container.getBlockCount() && !in.isEnd()) {
-            throw new BadValue("the block is damaged: it has more rows than it says");
+            if (slice.start() > header.previousSync() - DataFileConstants.SYNC_SIZE) {
+                header.sync(slice.start());
+            }
+            block = header.previousSync();
+            String codec = header.getMetaString(DataFileConstants.CODEC);
+            blocks = new AvroBlocks(
+                    file, block, Objects.requireNonNullElse(codec, DataFileConstants.NULL_CODEC), marker);
         }
     }
 
-    private byte[] markerBefore(long position) throws IOException {
+    private static byte[] markerBefore(InputFile file, long position) throws IOException {
         return FileStreams.bytes(file, position - DataFileConstants.SYNC_SIZE, DataFileConstants.SYNC_SIZE);
     }
 
@@ -66,7 +57,11 @@ abstract class ContainerReader implements Closeable {
     abstract void decode(Decoder in) throws IOException;
 
     final Schema schema() {
-        return container.getSchema();
+        return schema;
+    }
+
+    final AvroBlocks blocks() {
+        return blocks;
     }
 
     final long rowInBlock() {
@@ -75,21 +70,36 @@ abstract class ContainerReader implements Closeable {
 
     /** Decodes the next record. Returns false if the slice has no more. */
     public final boolean next() throws IOException {
-        while (!container.pastSync(end)) {
-            rowInBlock = container.previousSync() == block ? rowInBlock + 1 : 0;
-            block = container.previousSync();
-            if (container.hasNext()) {
-                container.next(null);
+        if (rowInBlock + 1 < rows) {
+            rowInBlock++;
+        } else if (!nextBlock()) {
+            return false;
+        }
+        decode(blocks.decoder());
+        if (rowInBlock + 1 == rows) {
+            requireEndOfBlock();
+        }
+        return true;
+    }
+
+    private boolean nextBlock() throws IOException {
+        while (blocks.position() < end) {
+            block = blocks.position();
+            rowInBlock = 0;
+            rows = blocks.next();
+            if (rows > 0) {
                 return true;
             }
-            // The library also stops at a block of no rows, and at one whose length is wrong.
-            if (FileStreams.bytes(file, block, 1)[0] != 0) {
-                throw new BadValue("the block is damaged");
-            }
-            boolean unused = container.hasNext(); // throws if the block has rows after all
-            container.sync(block);
+            requireEndOfBlock();
         }
         return false;
+    }
+
+    /** No checksum covers a block's count. */
+    private void requireEndOfBlock() throws IOException {
+        if (blocks.remaining() > 0) {
+            throw new BadValue("the block is damaged: it has more rows than it says");
+        }
     }
 
     /** Where the current block begins. */
@@ -106,8 +116,17 @@ abstract class ContainerReader implements Closeable {
     }
 
     @Override
-    public final void close() throws IOException {
-        container.close();
+    public final void close() {}
+
+    /** The library only reads the header, and finds the slice's first block. */
+    private static final class NoRows implements DatumReader<Object> {
+        @Override
+        public void setSchema(Schema schema) {}
+
+        @Override
+        public Object read(Object reuse, Decoder in) {
+            throw new UnsupportedOperationException();
+        }
     }
 
     private static final class Seekable implements SeekableInput {

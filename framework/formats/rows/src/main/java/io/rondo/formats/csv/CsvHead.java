@@ -62,6 +62,7 @@ final class CsvHead {
     CsvHead(CsvText text, CsvCharset charset) throws IOException {
         this.text = text;
         this.charset = charset;
+        text.nameLongLine(() -> "line " + (linesBefore(text.end()) + 1));
         start = text.hasLine(0) ? afterMark(text.bytes(), 0) : 0;
     }
 

@@ -88,6 +88,7 @@ final class CsvScanner {
         hasQuotes = syntax.quote() == CsvSyntax.NONE ? 0 : -1;
         inBlocks = !syntax.escapes() && !syntax.trims();
         separators[0] = -1;
+        text.nameLongLine(() -> text.end() > 0 ? "a quote is not closed, or its row" : "the row");
     }
 
     /**

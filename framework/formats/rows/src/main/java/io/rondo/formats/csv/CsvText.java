@@ -6,6 +6,7 @@ import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
  * A window on a text. Up to {@link #end} it holds whole lines, each of which ends with a line feed. The start of the
@@ -28,6 +29,7 @@ final class CsvText {
     private int filled;
     private int end;
     private boolean exhausted;
+    private Supplier<String> longLine = () -> "the line at byte " + position(end);
 
     /** The position of the window's first byte, as in keys. */
     private long position;
@@ -37,6 +39,11 @@ final class CsvText {
         this.in = in;
         this.position = position;
         this.capacity = capacity;
+    }
+
+    /** Says what a refusal calls the line that begins at the {@link #end}, if that is too long. */
+    void nameLongLine(Supplier<String> name) {
+        longLine = name;
     }
 
     /** Reads at least so many bytes at once from now on. */
@@ -74,7 +81,7 @@ final class CsvText {
         while (end == before && !exhausted) {
             long most = Math.min(Integer.MAX_VALUE - 16L - SPARE_BYTES, Math.max(4 * WINDOW, limit.bytes()) + 2L);
             if (filled >= most) {
-                throw tooLong(before > 0 ? "a quote is not closed, or its row" : "the row");
+                throw tooLong(longLine.get());
             }
             long wanted = Math.max(capacity, 2L * filled);
             capacity = (int) (wanted + LINE_END < most ? wanted : most); // no further copy for the line end alone

@@ -28,6 +28,7 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
     private RecordReader<Object> records;
     private long next;
     private Object value;
+    private long valueBytes;
     private BadValue problem;
 
     private AssembledColumn(InputFile file, Footer footer, SchemaNode stored, ColumnType type, BadRows badRows) {
@@ -35,7 +36,11 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
         this.stored = stored;
         this.badRows = badRows;
         projection = Projection.ofColumn(
-                stored, type, assembled -> value = assembled, bad -> problem = problem != null ? problem : bad);
+                stored,
+                type,
+                assembled -> value = assembled,
+                bad -> problem = problem != null ? problem : bad,
+                bytes -> valueBytes += bytes);
         columns = new ColumnIOFactory(footer.createdBy)
                 .getColumnIO(
                         new MessageType("row", projection.schema().asGroupType().getFields()));
@@ -62,6 +67,7 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
             for (int i = 0; i < count; i++) {
                 for (; next <= first + rows[i]; next++) {
                     value = null;
+                    valueBytes = 0;
                     problem = null;
                     records.read();
                 }

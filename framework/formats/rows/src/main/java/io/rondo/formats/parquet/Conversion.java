@@ -9,6 +9,7 @@ import io.rondo.formats.row.ScalarType.Kind;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
+import io.rondo.plan.format.RecordLimit;
 import org.apache.parquet.format.Type;
 
 /**
@@ -34,6 +35,7 @@ final class Conversion {
         NONE
     }
 
+    private final RecordLimit limit = RecordLimit.current();
     private final SchemaNode column;
     private final ScalarType type;
     private final String path;
@@ -102,6 +104,9 @@ final class Conversion {
 
     /** @param raw as {@link Values} decodes it, with its {@code bytes} */
     Object value(int row, long raw, byte[] bytes) {
+        if (mayHoldLongValue(bytes) && column.holdsBytes()) {
+            requireShort(row, Values.length(raw));
+        }
         try {
             return value(raw, bytes);
         } catch (BadValue e) {
@@ -109,6 +114,17 @@ final class Conversion {
             return null;
         } catch (RuntimeException e) {
             throw new BadRow(row, e);
+        }
+    }
+
+    private boolean mayHoldLongValue(byte[] bytes) {
+        return bytes != null && bytes.length > limit.bytes();
+    }
+
+    /** Fails the job, as a line that is too long does: the row is not one to set aside. */
+    void requireShort(int row, long length) {
+        if (length > limit.bytes()) {
+            throw new BadRow(row, new BadValue(limit.exceededBy("the value")).in(path));
         }
     }
 
@@ -129,7 +145,7 @@ final class Conversion {
      * @param raw the target's own numbers, if it has any
      */
     void convert(long[] raw, byte[] bytes, int[] rows, int from, int to, Column target) {
-        switch (shortcut) {
+        switch (shortcut == Shortcut.STRING && mayHoldLongValue(bytes) ? Shortcut.NONE : shortcut) {
             case SAME -> {}
             case IN_RANGE -> checkRange(raw, rows, from, to, target);
             case QUOTIENT -> divide(raw, rows, from, to, target);

@@ -4,6 +4,7 @@ import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
+import io.rondo.plan.format.RecordLimit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.zip.CRC32;
@@ -51,6 +52,8 @@ final class Pages {
     private boolean hasChecksum;
     private int checksum;
 
+    private final RecordLimit limit = RecordLimit.current();
+    private final int maxBytes = limit.blockBytes();
     private final InputFile file;
     private Footer.Chunk chunk;
     private long valuesLeft;
@@ -183,6 +186,7 @@ final class Pages {
      * @param spare is used if it is large enough
      */
     byte[] body(byte[] spare) throws IOException {
+        requireRoom(storedLength);
         int at = fetch(position - storedLength, storedLength);
         if (hasChecksum) {
             CRC32 actual = new CRC32();
@@ -198,10 +202,21 @@ final class Pages {
         var codec = compressed ? CompressionCodec.findByValue(chunk.codec) : CompressionCodec.UNCOMPRESSED;
         var stored = new CompressedPage(codec, window, at + levels, storedLength - levels, length - levels);
         stored.check();
+        requireRoom(length);
         byte[] body = withRoom(spare, length);
         stored.decompress(body);
         System.arraycopy(window, at, body, valuesEnd(), levels);
+        if (window.length > maxBytes / 8) { // its room is needed for the values
+            window = new byte[0];
+            windowEnd = windowStart;
+        }
         return body;
+    }
+
+    private void requireRoom(int bytes) {
+        if (bytes > maxBytes) {
+            throw new BadValue(limit.exceededBy("the page with the value"));
+        }
     }
 
     /** Where the values end in the {@link #body}. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.io.api.Converter;
@@ -31,9 +32,9 @@ record Projection(Type schema, Converter converter) {
      *
      * @param path names the column in messages
      */
-    private record Place(String path, Consumer<BadValue> problems) {
+    private record Place(String path, Consumer<BadValue> problems, LongUnaryOperator rowBytes) {
         Place below(String name) {
-            return new Place(path + "." + name, problems);
+            return new Place(path + "." + name, problems, rowBytes);
         }
 
         Object attempt(Supplier<Object> step) {
@@ -51,11 +52,16 @@ record Projection(Type schema, Converter converter) {
      *
      * @param target gets the column's value, unless that is null
      * @param problems gets those of the row that is being assembled
+     * @param rowBytes adds to the bytes that have been assembled for that row, and returns their sum
      */
     static Projection ofColumn(
-            SchemaNode stored, ColumnType type, Consumer<Object> target, Consumer<BadValue> problems) {
+            SchemaNode stored,
+            ColumnType type,
+            Consumer<Object> target,
+            Consumer<BadValue> problems,
+            LongUnaryOperator rowBytes) {
         List<Runnable> atEnd = new ArrayList<>();
-        Projection column = field(stored, type, new Place(stored.name, problems), target, atEnd);
+        Projection column = field(stored, type, new Place(stored.name, problems, rowBytes), target, atEnd);
         return group(stored, List.of(column), () -> {}, () -> atEnd.forEach(Runnable::run));
     }
 
@@ -69,7 +75,8 @@ record Projection(Type schema, Converter converter) {
                         scalar,
                         place.path(),
                         (row, bad) -> place.problems().accept(bad));
-                return new Projection(primitive(stored), new ScalarConverter(stored, conversion, target));
+                return new Projection(
+                        primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
             }
             BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());
             if (stored.repetition != FieldRepetitionType.OPTIONAL) {
@@ -142,7 +149,11 @@ record Projection(Type schema, Converter converter) {
 
     private static Projection asText(SchemaNode column, Consumer<Object> target) {
         record AnyValue(String text) {}
-        return of(column, RowType.of(AnyValue.class).fields().get(0).type(), new Place(column.name, bad -> {}), target);
+        return of(
+                column,
+                RowType.of(AnyValue.class).fields().get(0).type(),
+                new Place(column.name, bad -> {}, bytes -> bytes),
+                target);
     }
 
     private static Projection list(SchemaNode stored, ListType type, Place place, Consumer<Object> target) {

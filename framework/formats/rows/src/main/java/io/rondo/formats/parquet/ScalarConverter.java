@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet;
 
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.apache.parquet.column.Dictionary;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
@@ -13,16 +14,26 @@ final class ScalarConverter extends PrimitiveConverter {
     private final SchemaNode column;
     private final Conversion conversion;
     private final Consumer<Object> target;
+    private final LongUnaryOperator rowBytes;
+    private final int width;
     private Dictionary dictionary;
     private Object[] entries;
 
-    ScalarConverter(SchemaNode column, Conversion conversion, Consumer<Object> target) {
+    /** @param rowBytes adds to the bytes of the row's value, and returns their sum */
+    ScalarConverter(SchemaNode column, Conversion conversion, Consumer<Object> target, LongUnaryOperator rowBytes) {
+        this.rowBytes = rowBytes;
+        width = Math.max(1, column.width());
         this.column = column;
         this.conversion = conversion;
         this.target = target;
     }
 
+    private void count(int bytes) {
+        conversion.requireShort(0, rowBytes.applyAsLong(bytes));
+    }
+
     private Object convert(Binary stored) {
+        count(stored.length());
         return conversion.value(0, Values.span(0, stored.length()), stored.getBytesUnsafe());
     }
 
@@ -41,6 +52,8 @@ final class ScalarConverter extends PrimitiveConverter {
     public void addValueFromDictionary(int id) {
         if (entries[id] == null) {
             entries[id] = convert(dictionary.decodeToBinary(id));
+        } else {
+            count(Integer.BYTES); // a further reference to the same object
         }
         target.accept(entries[id]);
     }
@@ -72,6 +85,7 @@ final class ScalarConverter extends PrimitiveConverter {
 
     @Override
     public void addLong(long value) {
+        count(width);
         target.accept(conversion.value(0, value, null));
     }
 }
