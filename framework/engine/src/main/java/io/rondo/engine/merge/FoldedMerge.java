@@ -26,7 +26,9 @@ final class FoldedMerge<K, V> {
     private V value;
     private long merged;
 
-    byte[] key = new byte[64];
+    private final ByteOutput keyBytes = new ByteOutput(64);
+
+    byte[] key = keyBytes.bytes;
     int keyLength;
 
     FoldedMerge(ShuffleShape<K, V> shape, Merger merger) {
@@ -51,15 +53,14 @@ final class FoldedMerge<K, V> {
         }
         SegmentCursor record = merger.current();
         keyLength = record.keyLength;
-        if (key.length < keyLength) {
-            key = new byte[2 * keyLength];
-        }
-        System.arraycopy(record.key, 0, key, 0, keyLength);
+        keyBytes.position = 0;
+        keyBytes.write(record.key, 0, keyLength);
+        key = keyBytes.bytes;
         encoded.position = 0;
         encoded.write(record.valueBytes(), record.valueOffset, record.valueLength);
         decoded = false;
         advance();
-        while (more && Arrays.equals(key, 0, keyLength, merger.current().key, 0, merger.current().keyLength)) {
+        while (more && merger.mayRepeatKey() && hasKey(merger.current())) {
             SegmentCursor equal = merger.current();
             V left = value();
             V right = read(equal.valueBytes(), equal.valueOffset, equal.valueLength);
@@ -71,6 +72,10 @@ final class FoldedMerge<K, V> {
             }
         }
         return true;
+    }
+
+    private boolean hasKey(SegmentCursor record) {
+        return Arrays.equals(key, 0, keyLength, record.key, 0, record.keyLength);
     }
 
     private void advance() throws IOException {

@@ -23,6 +23,11 @@ final class Merger implements AutoCloseable {
 
     private final long[] seconds;
 
+    /** Those of the record before the current one. */
+    private long lastFirst;
+
+    private long lastSecond;
+
     private boolean started;
 
     Merger(List<? extends SegmentSource> sources) throws IOException {
@@ -51,6 +56,8 @@ final class Merger implements AutoCloseable {
             return false;
         }
         if (started) {
+            lastFirst = firsts[tree[0]];
+            lastSecond = seconds[tree[0]];
             if (advance(tree[0])) {
                 replay(tree[0]);
             }
@@ -66,6 +73,11 @@ final class Merger implements AutoCloseable {
 
     SegmentCursor current() {
         return cursors[tree[0]];
+    }
+
+    /** False if the first bytes of the current key differ from those of the key before it. */
+    boolean mayRepeatKey() {
+        return (firsts[tree[0]] ^ lastFirst | seconds[tree[0]] ^ lastSecond) == 0;
     }
 
     /** Returns false if the cursor is known to have the same key again, so that a winner stays the winner. */
@@ -104,15 +116,20 @@ final class Merger implements AutoCloseable {
     private void replay(int cursor) {
         int winner = cursor;
         long first = firsts[cursor];
+        long second = seconds[cursor];
         for (int node = (cursor + cursors.length) >>> 1; node > 0; node >>>= 1) {
             // Who wins is hard to predict, so the two change places by a mask and not by a branch.
             int other = tree[node];
             long otherFirst = firsts[other];
-            int otherWins = -(otherFirst != first ? less(otherFirst, first) : before(other, winner));
+            long otherSecond = seconds[other];
+            int otherWins = (otherFirst ^ first | otherSecond ^ second) != 0
+                    ? -(less(otherFirst, first) | ~less(first, otherFirst) & less(otherSecond, second))
+                    : -before(other, winner);
             int swap = (other ^ winner) & otherWins;
             tree[node] = other ^ swap;
             winner ^= swap;
             first ^= (otherFirst ^ first) & otherWins;
+            second ^= (otherSecond ^ second) & otherWins;
         }
         tree[0] = winner;
     }

@@ -274,11 +274,19 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     }
 
     private void foldInto(int slot, int entry, V value) {
-        if (objects == null) {
+        if (objects != null) {
+            objects.fold(entry, value);
+        } else if (doubles) {
             table[slot + VALUE] = toBits(fold.combine(fromBits(table[slot + VALUE]), value));
         } else {
-            objects.fold(entry, value);
+            table[slot + VALUE] = foldLong(table[slot + VALUE], value);
         }
+    }
+
+    /** The compiler removes both boxes here. It would keep one of {@code Long.valueOf}, which may come from a cache. */
+    @SuppressWarnings({"unchecked", "removal", "BoxedPrimitiveConstructor"})
+    private long foldLong(long known, V value) {
+        return (Long) fold.combine((V) new Long(known), value);
     }
 
     @Override
