@@ -51,6 +51,7 @@ class CsvCommandTest {
                 .filter(line -> line.contains("Windows-1252"))
                 .toList();
         assertTrue(told.size() == 1 && told.get(0).contains("in 2,000 rows"), told.toString());
+        assertTrue(told.get(0).contains("/in.csv. To name"), told.get(0));
         List<String> lines = Files.readAllLines(directory.resolve("out/part-r-00000.csv"));
         assertEquals(2000, Collections.frequency(lines, "Malmö,1.5"));
         assertEquals(2000, Collections.frequency(lines, "Oslo,"));

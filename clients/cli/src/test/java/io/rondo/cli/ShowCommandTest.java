@@ -142,6 +142,39 @@ class ShowCommandTest {
     }
 
     @Test
+    void otherColumnsShowTheDecimalMark() throws Exception {
+        assertShows(file("a.csv", "count;price\n12.000;8,25\n7;3\n"), "record Row(double count, double price) {}");
+        assertShows(file("b.csv", "price\n8,25\n3\n"), "record Row(double price) {}", "withDelimiter(';')");
+    }
+
+    @Test
+    void noLineAtTheTopIsLostOrMistaken() throws Exception {
+        assertShows(file("a.csv", "Station,Oslo\nYear,2024\n\nday,temp\n1,2.5\n2,3\n"), "Row(long day, double temp)");
+        assertShows(file("b.csv", "a,b,c\n1,2\n3,4\n"), "header in line 1", "line 2 does not have 3 fields, but 2");
+        assertShows(file("c.csv", "a,,,b\n1,2,3,4\n"), "Row(long a, long b)");
+        assertShows(file("d.csv", "a,,b,\n1,2,3,\n"), "Row(long a, long b)");
+        assertShows(file("e.csv", "1,\\N\n2,1.5\n"), "Row(long column1, Double column2)");
+        assertShows(file("f.csv", "1,\"a\\\"b\"\n2,c\n"), "line 1 has wrong quotes", "backslash-escapes");
+    }
+
+    @Test
+    void filesAreShownAsAJobReadsThem() throws Exception {
+        file("in/a.csv", "\n");
+        file("in/b.csv", "Order ID,x\n1,2\n,\n\uFEFFOrder ID,x\n");
+        file("in/c.csv", "order_id,x\n3,4\n");
+        assertShows(directory.resolve("in"), "Row(long orderId, long x)", "withoutEmptyRows()");
+        assertShows(directory.resolve("in/a.csv"), "0 columns");
+    }
+
+    @Test
+    void whatAJobWouldFailAtIsTold() throws Exception {
+        Path damaged =
+                Files.writeString(directory.resolve("a.csv"), "id,x\n1,a\n2,\u0081\n", StandardCharsets.ISO_8859_1);
+        assertShows(damaged, "a.csv, line 3 is damaged or in another character set");
+        assertShows(file("a.jsonl", "{\"a\":1}\n{\"a\":\n{\"a\":3}\n"), "A row does not fit");
+    }
+
+    @Test
     void typesFromSomeOfTheRowsAllowNull() throws Exception {
         Path file = file("a.csv", "id,name\n" + "1,a\n".repeat(50) + "2.5,b\n");
         assertShows(file, "double id");

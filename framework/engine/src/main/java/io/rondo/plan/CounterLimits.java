@@ -23,7 +23,7 @@ public final class CounterLimits {
                 && names.stream().allMatch(CounterLimits::isShort);
     }
 
-    private static boolean isShort(String name) {
+    static boolean isShort(String name) {
         return name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME;
     }
 

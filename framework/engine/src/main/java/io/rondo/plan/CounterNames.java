@@ -1,5 +1,7 @@
 package io.rondo.plan;
 
+import io.rondo.base.text.Excerpt;
+
 /** The names of counters outside of a program, where group and name are one string. */
 public final class CounterNames {
     /** The counter of the scratch files that were written because memory was too small. */
@@ -13,6 +15,9 @@ public final class CounterNames {
 
     /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
     public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
+
+    /** Begins a counter of those among these rows that one file has. A job has it for a few files only. */
+    public static final String WINDOWS_1252_FILE = WINDOWS_1252_ROWS + " in ";
 
     /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
     public static final String KEY_FILTERS = "rondo.key-filters";
@@ -37,6 +42,15 @@ public final class CounterNames {
     /** The same for any group, to look a counter up. */
     public static String joined(String group, String name) {
         return group + "." + (name.indexOf('.') < 0 ? name : name.replace(".", "\\."));
+    }
+
+    /** {@link #WINDOWS_1252_FILE}, and as much of the end of a file's URI as a name has room for. */
+    public static String ofWindows1252File(String uri) {
+        String name = WINDOWS_1252_FILE + uri;
+        for (int chars = uri.length(); !CounterLimits.isShort(name); chars--) {
+            name = WINDOWS_1252_FILE + "…" + Excerpt.end(uri, chars);
+        }
+        return name;
     }
 
     /** Whether a counter belongs to a program, and not to the engine. */

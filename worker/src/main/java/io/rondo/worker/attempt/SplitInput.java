@@ -109,8 +109,12 @@ final class SplitInput implements TaskInput {
     public void count(Map<String, Long> counters) {
         counters.put("rondo.map-input-bytes", reader.bytesRead());
         counters.put("rondo.map-input-records", records);
-        if (reader.guessedRows() > 0) {
-            counters.put(CounterNames.WINDOWS_1252_ROWS, reader.guessedRows());
+        Map<String, Long> guessed = reader.guessedRows();
+        if (!guessed.isEmpty()) {
+            var first = guessed.entrySet().iterator().next();
+            counters.put(CounterNames.ofWindows1252File(first.getKey()), first.getValue());
+            counters.put(
+                    CounterNames.WINDOWS_1252_ROWS, guessed.values().stream().reduce(0L, Long::sum));
         }
         if (files > 0) {
             counters.put(AttemptRun.INPUT_FILES, files);

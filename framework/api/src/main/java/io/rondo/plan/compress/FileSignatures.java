@@ -49,6 +49,8 @@ final class FileSignatures {
             other("a RAR archive", 0, "526172211a07"),
             other("a tar archive", 257, "757374617200"),
             other("a tar archive", 257, "7573746172202000"),
+            other("a file of Excel or Word", 0, "d0cf11e0a1b11ae1"),
+            other("an Arrow file", 0, "4152524f57310000"),
             other("a Hadoop SequenceFile", 0, "53455106"),
             other("an Avro file", 0, "4f626a01"),
             other("a Parquet file", 0, "5041523115"));

@@ -10,6 +10,8 @@ import io.rondo.plan.format.GuessingReader;
 import io.rondo.plan.reject.TappedInput;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads slices of files one after the other. */
@@ -19,8 +21,8 @@ final class SlicesReader implements SplitReader {
     private final Iterator<FileSlice> slices;
     private final long length;
     private final Opener files;
+    private final Map<String, Long> guessedRows = new LinkedHashMap<>();
     private long bytesBefore;
-    private long guessedRows;
     private FileSlice slice;
     private InputFile file;
     /** Null before the first slice and after the last. */
@@ -58,7 +60,9 @@ final class SlicesReader implements SplitReader {
     private boolean openNextSlice() throws IOException {
         if (reader != null) {
             bytesBefore += slice.length();
-            guessedRows += reader instanceof GuessingReader guessing ? guessing.guessedRows() : 0;
+            if (reader instanceof GuessingReader guessing && guessing.guessedRows() > 0) {
+                guessedRows.merge(slice.uri(), guessing.guessedRows(), Long::sum);
+            }
             if (tapped.isPresent()) {
                 tapped.get().end();
             }
@@ -102,7 +106,7 @@ final class SlicesReader implements SplitReader {
     }
 
     @Override
-    public long guessedRows() {
+    public Map<String, Long> guessedRows() {
         return guessedRows;
     }
 

@@ -8,6 +8,7 @@ import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import java.io.IOException;
+import java.util.Map;
 
 /** The records of a map task. It opens nothing before the first call of {@link #next}. For one thread. */
 public interface SplitReader extends RecordReader<Object, Object> {
@@ -40,9 +41,9 @@ public interface SplitReader extends RecordReader<Object, Object> {
     /** The URI of the current file, or the names of source and split. */
     String input();
 
-    /** As in {@link io.rondo.plan.format.GuessingReader}, for the slices that have been read to their ends. */
-    default long guessedRows() {
-        return 0;
+    /** As in {@link io.rondo.plan.format.GuessingReader}, by the URIs of the files that have any, in their order. */
+    default Map<String, Long> guessedRows() {
+        return Map.of();
     }
 
     /** The bytes of files that have been read. */

@@ -174,6 +174,8 @@ class CompressedLinesTest {
     @ParameterizedTest
     @CsvSource({
         "504b030414000800, a ZIP archive",
+        "d0cf11e0a1b11ae1, a file of Excel or Word",
+        "4152524f57310000, an Arrow file",
         "377abcaf271c0004, a 7z archive",
         "526172211a070100, a RAR archive",
         "53455106196f7267, a Hadoop SequenceFile",

@@ -1,5 +1,6 @@
 package io.rondo.formats;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,6 +16,7 @@ import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.row.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.Configurable;
+import io.rondo.plan.reject.RejectingReader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -58,6 +60,7 @@ class CsvDialectsTest {
                 "id, name\n1, Malmö \n2, \"Évora\"\n",
                 "id,name\n1, \"Malmö\"\n2, \"Évora\" \n",
                 " ID  | Name \n  1 | Malmö\n  2 | Évora\n",
+                "id\u00a0,\"Na\nme\t\"\n1,Malmö\n2,Évora\n",
                 "id,name\r1,Malmö\r2,\"Évora\"\r",
                 "id,name\r\r\n1,Malmö\r\r\n2,Évora\r\r\n",
                 "'id','name'\n'1','Malmö'\n2,Évora\n",
@@ -115,6 +118,62 @@ class CsvDialectsTest {
                 List.of(new Price("fig", new BigDecimal("7.25")), new Price("elm", new BigDecimal("1300"))),
                 MemoryFile.text("item;euros\nfig;7,25\nelm;1.300\n"),
                 Csv.rows("in", Price.class));
+    }
+
+    @Test
+    void aLaterRowShowsTheDecimalMarkToAllSlices() throws IOException {
+        record Case(char delimiter, String early, String late, String meant) {}
+        var prices = Csv.rows("in", Price.class);
+        for (Case each : List.of(
+                new Case(';', "1.234", "7,5", "1234"),
+                new Case(';', "1.234", "7.5", "1.234"),
+                new Case(';', "1,234", "1,007.5", "1234"),
+                new Case('\t', "1.234", "7,5", "1234"),
+                new Case('\t', "1.234", "7", "1.234"),
+                new Case(',', "1.234", "\"1.007,5\"", "1234"),
+                new Case(',', "\"1,234\"", "7.5", "1234"))) {
+            String text =
+                    "Prices\nitem:euros\nfig:" + each.early() + "\n" + "elm:3\n".repeat(150) + "oak:" + each.late();
+            var file = MemoryFile.text(text.replace(':', each.delimiter()));
+            for (int size : new int[] {file.bytes.length, 100}) {
+                assertEquals(
+                        new BigDecimal(each.meant()),
+                        file.rows(prices.format(), size).get(0).euros(),
+                        each.toString());
+            }
+        }
+        assertRefused(MemoryFile.text("item;euros\nfig;1.234\nelm;3\n"), prices, "line 2", "1.234 or 1234", "decimal=");
+    }
+
+    @Test
+    void aDecimalCommaTooLateToSettleEarlierRowsNamesTheOption() throws IOException {
+        var file =
+                MemoryFile.text("item\teuros\nfig\t1.234\n" + ("e".repeat(8000) + "\t3\n").repeat(300) + "oak\t7,5\n");
+        var prices = Csv.rows("in", Price.class);
+        file.assertRefused(prices, "rondo.csv=decimal=,");
+        assertEquals(
+                new BigDecimal("1234"),
+                file.rows(configured(prices, "decimal=,")).get(0).euros());
+    }
+
+    @Test
+    void aRowInNoCharacterSetIsSetAsideUnlessTheFileIsInAnother() throws Exception {
+        List<Long> lines = new ArrayList<>();
+        assertEquals(TWO, withRejects(saved("id,name\n1,Malmö\n7,a\u0081\n2,Évora\n", ISO_8859_1), lines));
+        assertEquals(List.of(3L), lines);
+        var russian = saved("id,name\n1,Уфа\n2,Самара\n3,Казань\n4,Москва\n", Charset.forName("windows-1251"));
+        assertThrows(UnreadableInput.class, () -> withRejects(russian, lines));
+    }
+
+    private static List<Town> withRejects(MemoryFile file, List<Long> rejectedLines) throws Exception {
+        List<Town> rows = new ArrayList<>();
+        try (var reader = TOWNS.format().open(file, file.slice(0, file.bytes.length))) {
+            ((RejectingReader) reader).setAside((key, line, text, column, reason) -> rejectedLines.add(line));
+            while (reader.next()) {
+                rows.add(reader.value());
+            }
+        }
+        return rows;
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,15 @@ class JsonTest {
     private static final List<Tree> TWO = List.of(new Tree(80L, "elm"), new Tree(5L, "yew"));
     private static final String ELM = "{'age':80,'kind':'elm'}";
     private static final String YEW = "{'age':5,'kind':'yew'}";
+
+    @Test
+    void textThatIsNotUtf8NamesTheCause() {
+        record Town(String name) {}
+        for (String text : List.of("{\"name\":\"Köln\"}\n", "[{\"name\":\"Köln\"}]")) {
+            new MemoryFile("a.json", text.getBytes(StandardCharsets.ISO_8859_1))
+                    .assertRefused(Json.rows("in", Town.class), "is not UTF-8");
+        }
+    }
 
     @Test
     void eachShapeHasTheSameRowsWhereverItIsCut() throws IOException {
@@ -133,7 +143,8 @@ class JsonTest {
                 new JsonSample(
                         "an array below park.trees",
                         List.of("park", "trees"),
-                        List.of(Map.of("a", 1L, "b", List.of(new BigDecimal("0.50"))), Map.of("a", "x"))),
+                        List.of(Map.of("a", 1L, "b", List.of(new BigDecimal("0.50"))), Map.of("a", "x")),
+                        0),
                 JsonSample.of(file, file.slice(0, file.bytes.length), 2));
         MemoryFile lines = file("{'trees':[{}]}\n".repeat(2));
         JsonSample sample = JsonSample.of(lines, lines.slice(0, lines.bytes.length), 5);

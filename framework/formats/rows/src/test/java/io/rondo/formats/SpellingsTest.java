@@ -88,8 +88,8 @@ class SpellingsTest {
 
     @Test
     void wordsAreReadInAnyCase() {
-        assertAll(true, "flag", "TRUE|Yes|y|on|1");
-        assertAll(false, "flag", "False|NO|n|off|0");
+        assertAll(true, "flag", "TRUE|Yes|y|on|1|WAHR|VRAI");
+        assertAll(false, "flag", "False|NO|n|off|0|FALSCH|FALSO");
         assertAll(State.IN_PROGRESS, "state", "in_progress|In Progress|in-progress");
         assertAll(State.Done, "state", "Done");
         assertRefused("state", "done|NA");
@@ -123,7 +123,7 @@ class SpellingsTest {
 
     @Test
     void theStyleDecidesASeparatorBeforeThreeDigits() {
-        Map.of(USUAL, 1.234, SEMICOLONS, 1.234, POINT, 1.234, COMMA, 1234.0)
+        Map.of(USUAL, 1.234, POINT, 1.234, COMMA, 1234.0)
                 .forEach((style, value) -> assertEquals(value, type("real").parse("1.234", style)));
         Map.of(SEMICOLONS, 1.234, POINT, 1234.0, COMMA, 1.234)
                 .forEach((style, value) -> assertEquals(value, type("real").parse("1,234", style)));
@@ -146,6 +146,7 @@ class SpellingsTest {
         assertAmbiguous("instant", "1688911500", USUAL, "@Column(unit = ChronoUnit.");
         assertAmbiguous("duration", "90", USUAL, "@Column(unit = ChronoUnit.");
         assertAmbiguous("count", "12.000", SEMICOLONS, "@Column(pattern = \"#.##0,00\")");
+        assertAmbiguous("real", "1.234", SEMICOLONS, "1.234 or 1234");
         assertAmbiguous("real", "1,234", USUAL, "1234 or 1.234");
     }
 

@@ -23,6 +23,10 @@ final class CsvBatches implements SliceBatches {
     private final RowType<?> type;
     private final CsvSource source;
     private final CsvDialect dialect;
+
+    /** Null if the dialect has the decimal mark. */
+    private final LaterMark laterMark;
+
     private final Column[] columns;
 
     /** Null for a field that the file lacks, or that has not been asked for yet. */
@@ -60,6 +64,7 @@ final class CsvBatches implements SliceBatches {
                     ? new HeaderSearch(head, options, type, syntaxes).find()
                     : HeaderlessTable.find(head, type, syntaxes);
             dialect = DialectSearch.complete(head, options, table);
+            laterMark = dialect.hasDecimalMark() ? null : new LaterMark(file, slice, dialect);
             byte[] headerLine = table.names() == null ? null : head.bytes(table.names());
             text = source.rows(dialect);
             if (text != null) {
@@ -150,7 +155,7 @@ final class CsvBatches implements SliceBatches {
         }
     }
 
-    /** Checks the fields that the record has. If the character set is a guess, one that does not fit refutes it. */
+    /** Checks the fields that the record has. One that does not fit fails a file that is in another character set. */
     private BadValue undecodable(int row) {
         CsvCharset charset = source.charset();
         boolean guessed = false;
@@ -163,7 +168,7 @@ final class CsvBatches implements SliceBatches {
             int end = scanner.end(row, position);
             if (!charset.isUtf8(text.bytes(), start, end)) {
                 BadValue problem = charset.problem(text.bytes(), start, end);
-                if (problem != null && charset.isKnown()) {
+                if (problem != null && !dialect.has(CsvDialect.Habit.OTHER_CHARSET)) {
                     return problem.in(name(field));
                 } else if (problem != null) {
                     throw problem.in(name(field));
@@ -197,7 +202,7 @@ final class CsvBatches implements SliceBatches {
             return;
         }
         if (parsers[field] == null) {
-            parsers[field] = new CsvColumn(scanner, dialect, field, name(field), columns[field]);
+            parsers[field] = new CsvColumn(scanner, dialect, laterMark, field, name(field), columns[field]);
         }
         int left = parsers[field].parsePlain(text.bytes(), rows, count, keeps, bounds, others);
         parsers[field].parse(text.bytes(), others, left, recodes ? source.charset() : null, badRows);

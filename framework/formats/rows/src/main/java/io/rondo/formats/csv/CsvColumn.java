@@ -3,6 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.text.OpenMark;
 import io.rondo.formats.text.TextColumn;
 import io.rondo.plan.batch.Column;
 import java.util.Arrays;
@@ -31,8 +32,11 @@ final class CsvColumn {
     /** Whether a field that looks like a plain number or date is one. */
     private final boolean plainFirst;
 
-    /** @param component the number of a field of the record, which the file has */
-    CsvColumn(CsvScanner scanner, CsvDialect dialect, int component, String name, Column column) {
+    /**
+     * @param openMark null if the dialect has the decimal mark
+     * @param component the number of a field of the record, which the file has
+     */
+    CsvColumn(CsvScanner scanner, CsvDialect dialect, OpenMark openMark, int component, String name, Column column) {
         this.scanner = scanner;
         this.name = name;
         this.column = column;
@@ -50,7 +54,7 @@ final class CsvColumn {
         longestNullText = longest;
         hasEmptyValue = type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.BYTES;
         field = new CsvField(dialect.syntax());
-        values = new TextColumn(type, column, header.width(), dialect.numbers());
+        values = new TextColumn(type, column, header.width(), dialect.numbers(), openMark);
         plainFirst = values.hasPlainForm()
                 && "-.,0123456789".indexOf(quote) < 0
                 && dialect.options().nullTexts().stream()

@@ -9,6 +9,9 @@ import java.util.List;
 final class CsvHead {
     static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
+    /** How far rows are read where a sample is not enough. */
+    static final int SURVEY_BYTES = 2 * CsvText.WINDOW;
+
     private static final int SAMPLE_ROWS = 100;
 
     private final CsvText text;
@@ -48,6 +51,10 @@ final class CsvHead {
                 filled += value.isBlank() ? 0 : 1;
             }
             return filled;
+        }
+
+        boolean fits(CsvHeader header) {
+            return fault == null && width() >= header.namedWidth() && filledWidth() <= header.width();
         }
 
         boolean isBlank() {
@@ -124,6 +131,12 @@ final class CsvHead {
             lines++;
         }
         return lines;
+    }
+
+    /** Whether a row fits neither the character set that is known, nor one that is guessed. */
+    boolean isUndecodable(Row row) {
+        return !charset.isUtf8(text.bytes(), row.start(), row.next())
+                && charset.problem(text.bytes(), row.start(), row.next()) != null;
     }
 
     String charsetName() {

@@ -3,7 +3,6 @@ package io.rondo.formats.csv;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvHead.Row;
-import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,9 +13,10 @@ import java.util.List;
  *
  * @param dialect in words
  * @param options the {@link CsvOptions} that a job needs for the file, as Java source; empty if it needs none
- * @param names as the header has them; without one, column1 and so on
+ * @param names as the header has them; without one, column1 and so on; none if the file has no rows
  * @param rows each with a text or a null for each name
  * @param badRows how many rows among them were left out for their quotes or their number of fields
+ * @param warnings clauses on the first lines that a job would fail at
  * @param numbers what is known of the decimal mark without a look at the numbers
  * @param complete whether the file has no further rows
  */
@@ -28,17 +28,14 @@ public record CsvPreview(
         List<String> names,
         List<List<String>> rows,
         int badRows,
+        List<String> warnings,
         NumberStyle numbers,
         boolean complete) {
-
-    /** Rows that begin after so many bytes are not read. */
-    private static final int MAX_BYTES = 2 * CsvText.WINDOW;
 
     /**
      * Reads the head of a file, which may be compressed.
      *
      * @param setting the value of {@code rondo.csv}
-     * @throws BadValue if the file has no rows
      * @throws io.rondo.api.IllegalPlan if the setting is wrong
      */
     public static CsvPreview of(InputFile file, FileSlice whole, String setting, int maxRows) throws IOException {
@@ -47,20 +44,25 @@ public record CsvPreview(
             var head = new CsvHead(source.head(given), source.charset());
             CsvTable table = TableGuess.of(head, given, DialectSearch.begin(head, given));
             CsvDialect dialect = DialectSearch.complete(head, given, table);
-            int width = table.header().namedWidth();
+            int needed = table.header().namedWidth();
+            // Names must show that a column without one has rivals at the end.
+            int width = table.header().names().subList(0, needed).contains("")
+                    ? table.header().width()
+                    : needed;
             boolean shortRows = given.isOn(CsvOption.SHORT_ROWS);
             List<List<String>> rows = new ArrayList<>();
-            List<Row> found = head.rows(dialect.syntax(), table.firstRow(), maxRows, MAX_BYTES);
-            int bad = 0;
+            List<Row> found = head.rows(dialect.syntax(), table.firstRow(), maxRows, CsvHead.SURVEY_BYTES);
+            List<Row> bad = new ArrayList<>();
             boolean severalLines = false;
             for (Row row : found) {
                 if (row.fault() != null
                         || row.filledWidth() > table.header().width()
-                        || (row.width() < width && !shortRows)) {
-                    bad += row.beginsWith('#') && dialect.has(CsvDialect.Habit.COMMENTS) ? 0 : 1;
-                } else if (table.names() == null
-                        || width == 1
-                        || !row.raw().equals(table.names().raw())) {
+                        || (row.width() < needed && !shortRows)) {
+                    if (!(row.beginsWith('#') && dialect.has(CsvDialect.Habit.COMMENTS))
+                            && !row.beginsWith(RowCheck.END_OF_FILE)) {
+                        bad.add(row);
+                    }
+                } else if (table.names() == null || width == 1 || !repeats(row, table.names())) {
                     rows.add(cells(row, width, given.nullTexts()));
                     severalLines |= row.lines() > 1;
                 }
@@ -70,6 +72,12 @@ public record CsvPreview(
                 calls.removeIf(call -> call.startsWith("withSkippedLines"));
                 calls.add("withSkippedLines(" + dialect.linesBefore() + ")");
             }
+            if (width == 1 && dialect.syntax().delimiter() == ';' && !given.gives(CsvOption.DELIMITER)) {
+                calls.add("withDelimiter(';')");
+            }
+            if (width > 1 && !given.gives(CsvOption.SKIP_EMPTY_ROWS) && hasRowOfDelimiters(head, table, found)) {
+                calls.add("withoutEmptyRows()");
+            }
             return new CsvPreview(
                     describe(dialect, table, head, source.returnsEndLines(), severalLines),
                     calls.isEmpty() ? "" : "CsvOptions.DEFAULT." + String.join(".", calls),
@@ -77,11 +85,57 @@ public record CsvPreview(
                     table.names() != null,
                     table.header().names().subList(0, width),
                     rows,
-                    bad,
+                    bad.size(),
+                    warnings(head, table, found, bad),
                     dialect.numbers(),
                     found.size() < maxRows
-                            && (found.isEmpty() || found.get(found.size() - 1).next() - table.firstRow() < MAX_BYTES));
+                            && (found.isEmpty()
+                                    || found.get(found.size() - 1).next() - table.firstRow() < CsvHead.SURVEY_BYTES));
         }
+    }
+
+    /** In files that were joined, a byte order mark may precede the header. */
+    private static boolean repeats(Row row, Row names) {
+        return row.raw().get(0).replace("\uFEFF", "").equals(names.raw().get(0))
+                && row.raw().subList(1, row.width()).equals(names.raw().subList(1, names.width()));
+    }
+
+    /** Whether one of the blank rows that are not shown is one that a job might read as nulls. */
+    private static boolean hasRowOfDelimiters(CsvHead head, CsvTable table, List<Row> shown) throws IOException {
+        int at = table.firstRow();
+        for (Row row : shown) {
+            if (at < row.start() && isRowOfDelimiters(head, table, at)) {
+                return true;
+            }
+            at = row.next();
+        }
+        return head.hasLine(at) && isRowOfDelimiters(head, table, at);
+    }
+
+    private static boolean isRowOfDelimiters(CsvHead head, CsvTable table, int at) throws IOException {
+        Row row = head.row(table.syntax(), at);
+        return row.isBlank() && row.width() == table.header().width();
+    }
+
+    private static List<String> warnings(CsvHead head, CsvTable table, List<Row> all, List<Row> bad) {
+        List<String> warnings = new ArrayList<>();
+        for (Row row : bad.subList(0, Math.min(1, bad.size()))) {
+            String problem = row.fault() == null
+                    ? "does not have " + table.header().width() + " fields, but " + row.width()
+                    : "has wrong quotes. See whether -D rondo.csv="
+                            + (row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE
+                                    ? "backslash-escapes"
+                                    : "quote=none")
+                            + " fits";
+            warnings.add("line " + (head.linesBefore(row.start()) + 1) + " " + problem);
+        }
+        all.stream()
+                .filter(head::isUndecodable)
+                .limit(1)
+                .forEach(row -> warnings.add("line " + (head.linesBefore(row.start()) + 1)
+                        + " is damaged or in another character set, so a job cannot read it. Name the character set, as in"
+                        + " -D rondo.csv=charset=windows-1251"));
+        return warnings;
     }
 
     private static List<String> cells(Row row, int width, List<String> nullTexts) {

@@ -151,13 +151,9 @@ final class DialectSearch {
     private int misfits(List<Row> some) {
         int misfits = 0;
         for (Row row : some) {
-            misfits += fits(row) ? 0 : 1;
+            misfits += row.fits(header) ? 0 : 1;
         }
         return misfits;
-    }
-
-    private boolean fits(Row row) {
-        return row.fault() == null && row.width() >= header.namedWidth() && row.filledWidth() <= header.width();
     }
 
     private static boolean hasSeveralLines(List<Row> some) {
@@ -179,7 +175,7 @@ final class DialectSearch {
             int values = 0;
             int quoted = 0;
             for (Row row : single) {
-                String raw = fits(row) && row.lines() == 1 ? row.raw().get(column) : "";
+                String raw = row.fits(header) && row.lines() == 1 ? row.raw().get(column) : "";
                 values += raw.isBlank() ? 0 : 1;
                 quoted += isIn('\'', raw) ? 1 : 0;
             }
@@ -207,11 +203,11 @@ final class DialectSearch {
     private int usualWidth() {
         int tried = header.width();
         for (Row row : rows) {
-            if (row.width() != header.width() && row.width() != tried && fits(row)) {
+            if (row.width() != header.width() && row.width() != tried && row.fits(header)) {
                 tried = row.width();
                 int alike = 0;
                 for (Row other : rows) {
-                    alike += other.width() == tried && fits(other) ? 1 : 0;
+                    alike += other.width() == tried && other.fits(header) ? 1 : 0;
                 }
                 if (2 * alike > rows.size()) {
                     return tried;
@@ -225,15 +221,29 @@ final class DialectSearch {
         if (options.gives(CsvOption.DECIMAL)) {
             return options.text(CsvOption.DECIMAL).equals(",") ? NumberStyle.COMMA : NumberStyle.POINT;
         }
+        return NumberStyle.shownBy(
+                numbersIn(rows, header), syntax.delimiter() == ';' ? NumberStyle.SEMICOLONS : NumberStyle.USUAL);
+    }
+
+    /** The values that may show the decimal mark. */
+    static List<String> numbersIn(List<Row> rows, CsvHeader header) {
         List<String> numbers = new ArrayList<>();
         for (Row row : rows) {
-            for (int column = 0; fits(row) && column < row.width(); column++) {
+            for (int column = 0; row.fits(header) && column < row.width(); column++) {
                 if (header.showsDecimalMark(column)) {
                     numbers.add(row.values().get(column));
                 }
             }
         }
-        return NumberStyle.shownBy(numbers, syntax.delimiter() == ';' ? NumberStyle.SEMICOLONS : NumberStyle.USUAL);
+        return numbers;
+    }
+
+    private boolean hasOtherCharset() {
+        int undecodable = 0;
+        for (Row row : rows) {
+            undecodable += head.isUndecodable(row) ? 1 : 0;
+        }
+        return !options.gives(CsvOption.CHARSET) && undecodable > 2 && 10 * undecodable > rows.size();
     }
 
     private Set<Habit> habits() {
@@ -246,9 +256,12 @@ final class DialectSearch {
         if (hasSeveralLines(rows)) {
             habits.add(Habit.SEVERAL_LINES);
         }
+        if (hasOtherCharset()) {
+            habits.add(Habit.OTHER_CHARSET);
+        }
         boolean fillsLast = !rows.isEmpty();
         for (Row row : withNames()) {
-            fillsLast &= !fits(row) || row.filledWidth() >= header.namedWidth();
+            fillsLast &= !row.fits(header) || row.filledWidth() >= header.namedWidth();
             for (int i = 0; row.fault() == null && row.lines() == 1 && i < row.width(); i++) {
                 String value = row.values().get(i);
                 boolean changed = value.length() < row.raw().get(i).length();

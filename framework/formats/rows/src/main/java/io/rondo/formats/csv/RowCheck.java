@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Judges the rows that a scanner has found: which are skipped, which have a wrong shape, and which are in doubt. */
 final class RowCheck {
     /** DOS ended its files with this byte. */
-    private static final byte END_OF_FILE = 0x1A;
+    static final byte END_OF_FILE = 0x1A;
 
     private final CsvScanner scanner;
     private final CsvText text;

@@ -1,7 +1,6 @@
 package io.rondo.formats.csv;
 
 import io.rondo.formats.csv.CsvHead.Row;
-import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +15,12 @@ import java.util.regex.Pattern;
 final class TableGuess {
     private static final Pattern NUMBER_OR_TIME = Pattern.compile(" *[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
     private static final Pattern YEAR = Pattern.compile(" *(1[89]|20)\\d\\d *");
+
+    private static final Pattern NO_VALUE = Pattern.compile("(?i)\\s*(|NA|N/A|NULL|None|NaN|\\\\N)\\s*");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[\\d.]+(,\\d+)?");
+
+    /** The most rows that are taken for a block of facts above the table. */
+    private static final int MAX_FACTS = 20;
 
     private TableGuess() {}
 
@@ -55,15 +60,18 @@ final class TableGuess {
             best = best == null || shape.beats(best) ? shape : best;
         }
         if (best == null || best.rows().isEmpty()) {
-            throw new BadValue("it has no rows");
+            return new CsvTable(syntaxes.get(0), CsvHeader.of(List.of()), null, head.start());
+        } else if (syntaxes.size() > 1 && options.header() && isColumnWithDecimalCommas(best)) {
+            Row name = best.rows().get(0);
+            return new CsvTable(best.syntax().withDelimiter(';'), CsvHeader.of(name.values()), name, name.next());
         }
         long others = best.rows().stream().filter(row -> !isComment(row)).count() - best.alike();
         int width = others > 3L * best.alike() ? 1 : best.width(); // as in a list of sentences
-        Row first = options.gives(CsvOption.SKIP) ? best.rows().get(0) : firstOfTable(best.rows(), width);
+        Row first = options.gives(CsvOption.SKIP) ? best.rows().get(0) : firstOfTable(belowFacts(best.rows()), width);
         CsvSyntax syntax = best.syntax();
-        if (!options.header() || isData(first, best.rows())) {
+        if (!options.header() || first.fault() != null || isData(first, best.rows())) {
             List<String> names = new ArrayList<>();
-            while (names.size() < first.width()) {
+            while (names.size() < (first.fault() == null ? first.width() : width)) {
                 names.add("column" + (names.size() + 1));
             }
             return new CsvTable(syntax, CsvHeader.of(names), null, first.start());
@@ -76,6 +84,35 @@ final class TableGuess {
         }
         Row names = head.row(syntax, first.start());
         return new CsvTable(syntax, CsvHeader.of(names.values()), names, names.next());
+    }
+
+    /** A spreadsheet that has semicolons between columns writes none for one column, and no quotes around 1,5. */
+    private static boolean isColumnWithDecimalCommas(Shape shape) {
+        List<Row> rows = shape.rows();
+        return shape.syntax().delimiter() == ','
+                && shape.width() == 2
+                && rows.get(0).width() == 1
+                && !isComment(rows.get(0))
+                && rows.stream()
+                        .skip(1)
+                        .allMatch(row -> DECIMAL_COMMA
+                                .matcher(String.join(",", row.raw()))
+                                .matches());
+    }
+
+    /** Leaves out lines such as "Station,Oslo", if an empty line and names above numbers follow them. */
+    private static List<Row> belowFacts(List<Row> rows) {
+        for (int i = 1; i < Math.min(MAX_FACTS, rows.size() - 1); i++) {
+            Row row = rows.get(i);
+            if (row.start() > rows.get(i - 1).next()
+                    && row.width() > 1
+                    && namesNumbers(row, rows)
+                    && !row.values().equals(rows.get(0).values())
+                    && row.values().stream().noneMatch(NUMBER_OR_TIME.asMatchPredicate())) {
+                return rows.subList(i, rows.size());
+            }
+        }
+        return rows;
     }
 
     /** The first row that is as wide as most, and nearly as full as the fullest. Titles and groups of names are not. */
@@ -91,28 +128,52 @@ final class TableGuess {
                 .toList();
         for (int i = 0; i < table.size(); i++) {
             if (!isComment(table.get(i))) {
-                // Above a row of data, the last comment is the header.
-                return i > 0 && isData(table.get(i), rows) ? table.get(i - 1) : table.get(i);
+                return isData(table.get(i), rows)
+                        ? above(table.get(i), i > 0 ? table.get(i - 1) : null, rows)
+                        : table.get(i);
             }
         }
         return rows.get(0);
     }
 
+    /**
+     * Where a table begins whose first regular row is data: with the last comment, or with the line right above, unless
+     * that is one cell and so a title. A header that does not fit the rows must not vanish.
+     */
+    private static Row above(Row data, Row comment, List<Row> rows) {
+        int index = rows.indexOf(data);
+        Row before = index == 0 ? null : rows.get(index - 1);
+        if (comment != null || before == null || before.next() != data.start() || isComment(before)) {
+            return comment != null ? comment : data;
+        }
+        return before.fault() != null || before.filledFields() > 1 ? before : data;
+    }
+
     /** A row is data if it has numbers, and has no word above any column of numbers. Years may be names. */
     private static boolean isData(Row first, List<Row> rows) {
         List<Row> below = rows.subList(rows.indexOf(first) + 1, rows.size());
-        int numbers = 0;
-        int years = 0;
         for (int column = 0; column < first.width(); column++) {
             String value = first.values().get(column);
-            if (NUMBER_OR_TIME.matcher(value).matches()) {
-                numbers++;
-                years += YEAR.matcher(value).matches() && !holdsMostly(YEAR, below, column) ? 1 : 0;
-            } else if (!value.isBlank() && holdsMostly(NUMBER_OR_TIME, below, column)) {
-                return false;
+            if (NUMBER_OR_TIME.matcher(value).matches()
+                    && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))) {
+                return !namesNumbers(first, rows);
             }
         }
-        return numbers > years;
+        return false;
+    }
+
+    /** Whether a row has a word above a column of numbers. */
+    private static boolean namesNumbers(Row row, List<Row> rows) {
+        List<Row> below = rows.subList(rows.indexOf(row) + 1, rows.size());
+        for (int column = 0; column < row.width(); column++) {
+            String value = row.values().get(column);
+            if (!NUMBER_OR_TIME.matcher(value).matches()
+                    && !NO_VALUE.matcher(value).matches()
+                    && holdsMostly(NUMBER_OR_TIME, below, column)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean holdsMostly(Pattern pattern, List<Row> rows, int column) {

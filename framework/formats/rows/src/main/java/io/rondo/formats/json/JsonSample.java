@@ -20,8 +20,9 @@ import java.util.Map;
  * @param members the path to the rows, if the file is one object around an array of objects; otherwise empty
  * @param rows their values are null, Boolean, Long, BigInteger, BigDecimal, a Double that is not finite, String, List
  *     and Map
+ * @param badRows how many rows among them were left out
  */
-public record JsonSample(String shape, List<String> members, List<Map<String, Object>> rows) {
+public record JsonSample(String shape, List<String> members, List<Map<String, Object>> rows, int badRows) {
     /** An object that is longer than this is taken for the only one of its file. */
     private static final long ENVELOPE_BYTES = 1 << 22;
 
@@ -44,7 +45,9 @@ public record JsonSample(String shape, List<String> members, List<Map<String, Ob
         try (JsonRows source = lines
                 ? new LineRows(file, JsonText.whole(slice), parsers)
                 : new DocumentRows(file, slice, members, parsers)) {
-            return new JsonSample(shape, members, firstRows(source, maxRows));
+            List<BadValue> problems = new ArrayList<>();
+            List<Map<String, Object>> rows = firstRows(source, maxRows, problems);
+            return new JsonSample(shape, members, rows, problems.size());
         }
     }
 
@@ -102,10 +105,10 @@ public record JsonSample(String shape, List<String> members, List<Map<String, Ob
         return parser.currentLocation().getByteOffset() < ENVELOPE_BYTES;
     }
 
-    private static List<Map<String, Object>> firstRows(JsonRows source, int maxRows) throws IOException {
+    private static List<Map<String, Object>> firstRows(JsonRows source, int maxRows, List<BadValue> problems)
+            throws IOException {
         List<Map<String, Object>> rows = new ArrayList<>();
         Map<String, Object> current = new LinkedHashMap<>();
-        List<BadValue> problems = new ArrayList<>();
         while (rows.size() < maxRows && problems.size() < MAX_BAD_ROWS && source.nextBatch()) {
             for (boolean more = true; more && rows.size() < maxRows && problems.size() < MAX_BAD_ROWS; ) {
                 try {

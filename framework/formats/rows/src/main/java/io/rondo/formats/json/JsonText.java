@@ -89,6 +89,9 @@ final class JsonText implements Closeable {
         if (e instanceof StreamConstraintsException && e.getOriginalMessage().startsWith("String value length")) {
             return RecordLimit.current().exceededBy("a string, at two bytes a character,");
         }
+        if (e.getOriginalMessage().startsWith("Invalid UTF-8")) {
+            return "the text is not UTF-8. Convert the file, as with iconv -f windows-1252 -t UTF-8";
+        }
         return e.getOriginalMessage().replaceFirst(" \\([^(]*(\\[Source: |Feature ').*", "");
     }
 

@@ -5,6 +5,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.formats.Csv;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
     private final Map<String, TypeGuess> guesses = new HashMap<>();
     private final Map<String, Integer> filesWith = new HashMap<>();
     private int files;
-    private long badRows;
+    private List<String> warnings = List.of();
     private CsvPreview first;
     private CsvPreview current;
 
@@ -34,6 +35,11 @@ final class CsvColumns extends GuessedSample<List<String>> {
     @Override
     List<List<String>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
         current = CsvPreview.of(file, slice, options, maxRows);
+        if (warnings.isEmpty()) {
+            warnings = current.warnings().stream()
+                    .map(clause -> "In " + slice.uri() + ", " + clause + ".")
+                    .toList();
+        }
         return current.rows();
     }
 
@@ -43,17 +49,25 @@ final class CsvColumns extends GuessedSample<List<String>> {
     }
 
     @Override
+    int badRows() {
+        return current.badRows();
+    }
+
+    @Override
     void take(List<List<String>> rows) {
+        if (current.names().isEmpty()) {
+            return;
+        }
         first = first == null ? current : first;
         files++;
-        badRows += current.badRows();
-        List<String> header = current.names();
+        List<String> header = current.names().stream().map(this::asKnown).toList();
         names.addAll(header.stream().filter(name -> !guesses.containsKey(name)).toList());
         new HashSet<>(header).forEach(name -> filesWith.merge(name, 1, Integer::sum));
+        NumberStyle numbers = numbers(rows);
         for (int i = 0; i < header.size(); i++) {
             TypeGuess guess = guesses.computeIfAbsent(header.get(i), name -> new TypeGuess());
             for (List<String> row : rows) {
-                guess.add(row.get(i), current.numbers());
+                guess.add(row.get(i), numbers);
             }
         }
         for (int row = 0; row < rows.size() && showsMore(); row++) {
@@ -65,12 +79,40 @@ final class CsvColumns extends GuessedSample<List<String>> {
         }
     }
 
+    /** Another file may spell a name otherwise, and one component reads both. */
+    private String asKnown(String name) {
+        return guesses.containsKey(name)
+                ? name
+                : names.stream()
+                        .filter(known -> RecordSource.loose(known).equals(RecordSource.loose(name))
+                                && !current.names().contains(known))
+                        .findFirst()
+                        .orElse(name);
+    }
+
+    /** Like a job, it lets the columns of numbers settle 1.234 for each other in a file with semicolons. */
+    private NumberStyle numbers(List<List<String>> rows) {
+        List<String> numbers = new ArrayList<>();
+        for (int i = 0;
+                current.numbers() == NumberStyle.SEMICOLONS
+                        && i < current.names().size();
+                i++) {
+            TypeGuess alone = new TypeGuess();
+            List<String> texts = new ArrayList<>();
+            for (List<String> row : rows) {
+                texts.add(row.get(i));
+                alone.add(row.get(i), current.numbers());
+            }
+            if (Number.class.isAssignableFrom(alone.result(false, doubt -> {}).type())) {
+                numbers.addAll(texts);
+            }
+        }
+        return NumberStyle.shownBy(numbers, current.numbers());
+    }
+
     @Override
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
-        if (badRows > 0) {
-            notes.accept((badRows == 1 ? "A row does" : badRows + " rows do") + " not fit the columns. A job fails"
-                    + " there, unless it sets such rows aside, as with --rejects.");
-        }
+        warnings.forEach(notes);
         List<Shape.Member> members = new ArrayList<>();
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;
@@ -82,12 +124,13 @@ final class CsvColumns extends GuessedSample<List<String>> {
 
     @Override
     String dialect() {
-        return first.dialect();
+        return first == null ? "" : first.dialect();
     }
 
     @Override
     String input(String path) {
-        return "Csv.rows(" + path + ", Row.class" + (first.options().isEmpty() ? "" : ", " + first.options()) + ")";
+        return "Csv.rows(" + path + ", Row.class"
+                + (first == null || first.options().isEmpty() ? "" : ", " + first.options()) + ")";
     }
 
     @Override
@@ -97,6 +140,6 @@ final class CsvColumns extends GuessedSample<List<String>> {
 
     @Override
     boolean readsDirectories() {
-        return first.header();
+        return first != null && first.header();
     }
 }

@@ -17,6 +17,7 @@ abstract class GuessedSample<T> extends Sample {
 
     private final Preview.Request request;
     private int rows;
+    private long badRows;
     private boolean cut;
 
     GuessedSample(Preview.Request request) {
@@ -31,6 +32,9 @@ abstract class GuessedSample<T> extends Sample {
     boolean stoppedEarly() {
         return false;
     }
+
+    /** How many rows {@link #read} has just left out. */
+    abstract int badRows();
 
     /** Takes in rows that {@link #read} has just returned. */
     abstract void take(List<T> rows);
@@ -53,6 +57,7 @@ abstract class GuessedSample<T> extends Sample {
         cut = found.size() > most || stoppedEarly();
         found = found.subList(0, Math.min(most, found.size()));
         rows += found.size();
+        badRows += badRows();
         take(found);
     }
 
@@ -65,6 +70,10 @@ abstract class GuessedSample<T> extends Sample {
     final Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
         if (cut || !allFiles) {
             notes.accept(String.format(Locale.ROOT, "The types are guessed from the first %,d rows.", rows));
+        }
+        if (badRows > 0) {
+            notes.accept((badRows == 1 ? "A row does" : badRows + " rows do") + " not fit the columns. A job fails"
+                    + " there, unless it sets such rows aside, as with --rejects.");
         }
         return guess(allFiles && !cut, notes);
     }

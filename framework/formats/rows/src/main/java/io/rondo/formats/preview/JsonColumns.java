@@ -24,6 +24,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     private final Place rows = new Place();
     private JsonSample first;
+    private JsonSample current;
 
     JsonColumns(Preview.Request request) {
         super(request);
@@ -31,9 +32,14 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     List<Map<String, Object>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
-        JsonSample sample = JsonSample.of(file, slice, maxRows);
-        first = first == null ? sample : first;
-        return sample.rows();
+        current = JsonSample.of(file, slice, maxRows);
+        first = first == null ? current : first;
+        return current.rows();
+    }
+
+    @Override
+    int badRows() {
+        return current.badRows();
     }
 
     @Override

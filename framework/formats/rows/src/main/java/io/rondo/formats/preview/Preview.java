@@ -107,7 +107,7 @@ public record Preview(
                         .toList(),
                 columns.isEmpty() ? "" : source(record, sample),
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
-                notes);
+                notes.stream().distinct().toList());
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {

@@ -145,7 +145,8 @@ final class RecordSource {
 
     /** What is left of a name when a reader looks for a match that is not exact. */
     static String loose(String name) {
-        return (name.startsWith("_") ? "_" : "") + name.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
+        return (name.startsWith("_") ? "_" : "")
+                + name.toLowerCase(Locale.ROOT).replaceAll("[-_\\p{javaWhitespace}\\p{Z}]", "");
     }
 
     /** The words of a name in camel case: {@code orderId} for "Order ID" and for {@code order_id}. */

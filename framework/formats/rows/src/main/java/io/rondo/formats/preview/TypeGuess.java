@@ -106,11 +106,14 @@ final class TypeGuess {
             return;
         }
         List<Object> values = new ArrayList<>();
-        left.removeIf(candidate -> !takes(candidate, text, style, quoted, values));
+        boolean inDoubt = style == NumberStyle.SEMICOLONS
+                && GROUPED_BY_POINTS.matcher(text).matches();
+        NumberStyle any = inDoubt ? NumberStyle.COMMA : style; // other rows may yet show the mark
+        left.removeIf(candidate -> !takes(candidate, text, any, quoted, values));
         // NaN is a double and no whole number, and so counts as both.
         anyNull |= values.contains(null);
         anyValue |= values.stream().anyMatch(value -> value != null);
-        if (style == NumberStyle.SEMICOLONS && GROUPED_BY_POINTS.matcher(text).matches()) {
+        if (inDoubt) {
             withPoint = text;
         } else {
             anyFraction |= text.indexOf('.') >= 0 || text.indexOf(',') >= 0;

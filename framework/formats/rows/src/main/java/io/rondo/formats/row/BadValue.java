@@ -32,6 +32,11 @@ public final class BadValue extends IllegalArgumentException {
                 : new BadValue(problem);
     }
 
+    /** A problem for which {@link #isAmbiguous} holds. */
+    public static BadValue ambiguous(String problem) {
+        return new BadValue("", problem, null, true);
+    }
+
     /** The path of the column; empty if the problem is not in one. */
     public String column() {
         return column;

@@ -8,8 +8,8 @@ public enum NumberStyle {
     /** Either mark is read. A single point is the decimal mark, and 1,234 is read only as a whole number. */
     USUAL,
     /**
-     * Either mark is read, in a file with semicolons. A single separator is the decimal mark, except in a whole number
-     * such as 12.500. As a whole number, 12.000 is ambiguous.
+     * Either mark is read, in a file with semicolons. 1,234 has a fraction, and 1.234 is read only as a whole number. As
+     * that, 12.000 is ambiguous.
      */
     SEMICOLONS,
     /** The decimal mark is a point, and commas group digits. */

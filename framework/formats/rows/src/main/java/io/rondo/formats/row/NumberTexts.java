@@ -12,7 +12,8 @@ final class NumberTexts {
     private static final Pattern WITH_POINT = form('.', ',');
     private static final Pattern WITH_COMMA = form(',', '.');
     private static final String CHOICE = "Give the decimal mark with @Column(pattern = \"#.##0,00\") or"
-            + " @Column(pattern = \"#,##0.00\"), or for all columns of CSV with CsvOptions.withDecimalMark";
+            + " @Column(pattern = \"#,##0.00\"), or for all columns of CSV with CsvOptions.withDecimalMark or"
+            + " -D rondo.csv=decimal=comma or decimal=point";
 
     private NumberTexts() {}
 
@@ -52,9 +53,7 @@ final class NumberTexts {
         boolean comma = text.indexOf(',') >= 0;
         if (style == NumberStyle.USUAL && whole) {
             return withPoint;
-        } else if (style == NumberStyle.SEMICOLONS && !whole) {
-            return comma ? withComma : withPoint;
-        } else if (style == NumberStyle.SEMICOLONS && !comma && !text.endsWith("000")) {
+        } else if (style == NumberStyle.SEMICOLONS && (whole ? !comma && !text.endsWith("000") : comma)) {
             return withComma;
         }
         throw UnfitText.ambiguous("It may be " + withPoint + " or " + withComma + ". " + CHOICE);

@@ -204,11 +204,15 @@ public final class RowType<R> implements ColumnType {
 
     /** A leading underscore counts, since systems mark their own columns so: {@code _id} is not {@code id}. */
     private static String loose(String name) {
-        return (name.startsWith("_") ? "_" : "")
-                + name.toLowerCase(Locale.ROOT)
-                        .replace("_", "")
-                        .replace("-", "")
-                        .replace(" ", "");
+        StringBuilder loose = new StringBuilder(name.startsWith("_") ? "_" : "");
+        String lower = name.toLowerCase(Locale.ROOT);
+        for (int i = 0; i < lower.length(); i++) {
+            char each = lower.charAt(i);
+            if (each != '_' && each != '-' && !TextParsers.isSpace(each)) {
+                loose.append(each);
+            }
+        }
+        return loose.toString();
     }
 
     /**

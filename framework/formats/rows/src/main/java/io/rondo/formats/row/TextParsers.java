@@ -115,7 +115,7 @@ final class TextParsers {
         return text.substring(start, end);
     }
 
-    private static boolean isSpace(char character) {
+    static boolean isSpace(char character) {
         return Character.isWhitespace(character) || Character.isSpaceChar(character);
     }
 
@@ -150,6 +150,9 @@ final class TextParsers {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "t", "yes", "y", "on", "1" -> true;
             case "false", "f", "no", "n", "off", "0" -> false;
+            // A spreadsheet saves them in its own language.
+            case "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar" -> true;
+            case "falsch", "faux", "falso", "onwaar" -> false;
             default -> throw new UnfitText("Write true or false, yes or no, 1 or 0");
         };
     }

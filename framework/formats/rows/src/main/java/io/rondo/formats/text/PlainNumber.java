@@ -105,6 +105,11 @@ final class PlainNumber {
         return scale == 0 && digits <= max;
     }
 
+    /** Whether the point might as well group digits, as in 1.234. */
+    boolean mayBeGrouped() {
+        return scale == 3 && digits >= 1_000 && digits < 1_000_000;
+    }
+
     /** The digits without the point. */
     long unscaled() {
         return negative ? -digits : digits;

@@ -35,18 +35,25 @@ public final class TextColumn {
     private final Route route;
     private final long maxWhole;
     private final NumberStyle style;
+
+    /** Null unless the values are numbers whose decimal mark is yet to be found. */
+    private final OpenMark openMark;
+
     private final PlainNumber number;
     private final ValueCache cache;
 
     /** @param columns how many columns are read beside each other */
     public TextColumn(ScalarType type, Column column, int columns) {
-        this(type, column, columns, NumberStyle.USUAL);
+        this(type, column, columns, NumberStyle.USUAL, null);
     }
 
-    public TextColumn(ScalarType type, Column column, int columns, NumberStyle style) {
+    /** @param openMark null if the style says all that can be known */
+    public TextColumn(ScalarType type, Column column, int columns, NumberStyle style, OpenMark openMark) {
         this.type = type;
         this.column = column;
         this.style = style;
+        this.openMark =
+                Number.class.isAssignableFrom(type.javaClass()) && type.numberStyle(style) == style ? openMark : null;
         number = new PlainNumber(style == NumberStyle.COMMA ? ',' : '.');
         route = hasPattern() ? Route.CACHED : route(type);
         maxWhole = switch (type.kind()) {
@@ -168,7 +175,9 @@ public final class TextColumn {
     }
 
     private boolean setNumber(int row) {
-        if (route == Route.DOUBLE) {
+        if (openMark != null && number.mayBeGrouped() && !openMark.isPoint()) {
+            return false;
+        } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
             column.setNumber(row, Double.doubleToRawLongBits(value));
             return !Double.isNaN(value);
@@ -186,7 +195,11 @@ public final class TextColumn {
 
     private Object parse(byte[] bytes, int start, int end) {
         Object value = hasPattern() ? null : plain(bytes, start, end);
-        return value != null ? value : type.parse(Utf8.decode(bytes, start, end - start), style);
+        if (value != null) {
+            return value;
+        }
+        String text = Utf8.decode(bytes, start, end - start);
+        return openMark == null ? type.parse(text, style) : openMark.parse(type, text);
     }
 
     private Object plain(byte[] bytes, int start, int end) {

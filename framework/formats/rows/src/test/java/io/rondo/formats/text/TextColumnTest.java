@@ -128,7 +128,7 @@ class TextColumnTest {
         for (ScalarType type : RowType.of(record).scalars("text")) {
             NumberStyle style = NumberStyle.values()[random.nextInt(NumberStyle.values().length)];
             Column column = Column.of(type.javaClass(), 1);
-            var parser = new TextColumn(type, column, 1, style);
+            var parser = new TextColumn(type, column, 1, style, null);
             for (String text : texts) {
                 byte[] bytes = ("7" + text + "7".repeat(TextColumn.PADDING)).getBytes(StandardCharsets.UTF_8);
                 Object found = outcome(() -> {

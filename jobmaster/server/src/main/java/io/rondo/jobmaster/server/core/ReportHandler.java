@@ -18,11 +18,14 @@ import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
+import io.rondo.plan.CounterNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Turns a worker's reports into records. Reports may come late and more than once; results that are settled do not
@@ -31,6 +34,8 @@ import java.util.Set;
 final class ReportHandler {
     /** A reduce reports a failed fetch only after several tries. */
     private static final int FETCH_FAILURES = 2;
+
+    private static final int NAMED_FILES = 3;
 
     private final JobMasterState state;
     private final Workers workers;
@@ -83,7 +88,7 @@ final class ReportHandler {
             } else if (job.counters().tooManyWith(done.counters())) {
                 refuseCounters(job, id);
             } else {
-                records.add(new MapFinished(id, done.digest(), done.counters(), now, done.manifest()));
+                records.add(new MapFinished(id, done.digest(), kept(job, done.counters()), now, done.manifest()));
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Prepared prepared) {
@@ -92,7 +97,7 @@ final class ReportHandler {
             } else if (job.counters().tooManyWith(prepared.counters())) {
                 refuseCounters(job, id);
             } else {
-                records.add(new AttemptPrepared(id, prepared.manifest(), prepared.counters(), now));
+                records.add(new AttemptPrepared(id, prepared.manifest(), kept(job, prepared.counters()), now));
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Planned planned) {
@@ -106,6 +111,24 @@ final class ReportHandler {
         } else if (report instanceof Report.Failed failed) {
             failed(job, task, failed);
         }
+    }
+
+    /** A counter that names a file is an example, of which a job needs few. Each task may have another. */
+    private static Map<String, Long> kept(Job job, Map<String, Long> counters) {
+        if (namedFiles(counters) == 0 || namedFiles(job.counters()) < NAMED_FILES) {
+            return counters;
+        }
+        Map<String, Long> kept = new TreeMap<>(counters);
+        kept.keySet()
+                .removeIf(name -> name.startsWith(CounterNames.WINDOWS_1252_FILE)
+                        && !job.counters().containsKey(name));
+        return kept;
+    }
+
+    private static long namedFiles(Map<String, Long> counters) {
+        return counters.keySet().stream()
+                .filter(name -> name.startsWith(CounterNames.WINDOWS_1252_FILE))
+                .count();
     }
 
     /** The job's own code can send any report. {@link CommandRules} has checked that it fits the kind of the stage. */

@@ -37,6 +37,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
+import io.rondo.plan.CounterNames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -341,6 +342,23 @@ class JobCoreTest {
             }
         }
         assertEquals("too-many-counters", driver.status(job).failure().code());
+    }
+
+    @Test
+    void aJobKeepsFewOfTheCountersThatNameFiles() {
+        String job = driver.submit(6, 1, "rondo:/out");
+        driver.join("w");
+        while (driver.status(job).maps().done() < 6) {
+            for (AttemptId map : driver.poll("w").stream()
+                    .filter(id -> id.kind() == StageKind.MAP)
+                    .toList()) {
+                String name = CounterNames.ofWindows1252File("file:/" + "é".repeat(200) + map.task());
+                driver.report("w", new Report.MapDone(map, 1, Map.of(name, 1L, CounterNames.WINDOWS_1252_ROWS, 1L)));
+            }
+        }
+        Map<String, Long> counters = driver.status(job).counters();
+        assertEquals(6, counters.get(CounterNames.WINDOWS_1252_ROWS));
+        assertEquals(4, counters.size(), counters.toString());
     }
 
     @Test
