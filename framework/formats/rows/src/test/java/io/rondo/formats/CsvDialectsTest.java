@@ -143,6 +143,10 @@ class CsvDialectsTest {
             }
         }
         assertRefused(MemoryFile.text("item;euros\nfig;1.234\nelm;3\n"), prices, "line 2", "1.234 or 1234", "decimal=");
+        assertRead(
+                List.of(new Price(null, new BigDecimal("7.5"))),
+                MemoryFile.text("euros\titem\n7,5\n"),
+                configured(prices, "short-rows"));
     }
 
     @Test

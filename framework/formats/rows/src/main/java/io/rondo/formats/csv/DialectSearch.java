@@ -222,14 +222,17 @@ final class DialectSearch {
             return options.text(CsvOption.DECIMAL).equals(",") ? NumberStyle.COMMA : NumberStyle.POINT;
         }
         return NumberStyle.shownBy(
-                numbersIn(rows, header), syntax.delimiter() == ';' ? NumberStyle.SEMICOLONS : NumberStyle.USUAL);
+                numbersIn(rows, header, options),
+                syntax.delimiter() == ';' ? NumberStyle.SEMICOLONS : NumberStyle.USUAL);
     }
 
     /** The values that may show the decimal mark. */
-    static List<String> numbersIn(List<Row> rows, CsvHeader header) {
+    static List<String> numbersIn(List<Row> rows, CsvHeader header, CsvOptions options) {
         List<String> numbers = new ArrayList<>();
         for (Row row : rows) {
-            for (int column = 0; row.fits(header) && column < row.width(); column++) {
+            boolean isShort = row.fault() == null && row.width() < header.namedWidth();
+            boolean read = isShort ? options.isOn(CsvOption.SHORT_ROWS) : row.fits(header);
+            for (int column = 0; read && column < row.width(); column++) {
                 if (header.showsDecimalMark(column)) {
                     numbers.add(row.values().get(column));
                 }

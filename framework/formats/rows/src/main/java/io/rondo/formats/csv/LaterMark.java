@@ -79,7 +79,7 @@ final class LaterMark implements OpenMark {
         }
         for (int at = head.start(); evidence.isEmpty() && at - head.start() < CsvHead.SURVEY_BYTES; ) {
             List<Row> rows = head.sample(dialect.syntax(), at);
-            for (String number : DialectSearch.numbersIn(rows, dialect.header())) {
+            for (String number : DialectSearch.numbersIn(rows, dialect.header(), dialect.options())) {
                 if (styleOf(number) != dialect.numbers()) {
                     evidence.add(number);
                 }
