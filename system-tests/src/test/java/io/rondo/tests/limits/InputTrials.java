@@ -35,6 +35,7 @@ final class InputTrials {
         trials.put("line", this::line);
         trials.put("record setting", this::recordSetting);
         trials.put("csv field", this::csvField);
+        trials.put("csv width", this::csvWidth);
         trials.put("csv lines", this::csvLines);
         trials.put("csv title", this::csvTitle);
         trials.put("json value", this::jsonValue);
@@ -104,6 +105,17 @@ final class InputTrials {
         String digit = IntStream.range(0, 10).mapToObj(Integer::toString).collect(Collectors.joining(",", "{", "}"));
         assertEquals("3\n", result(jobs.run("lines", "many/" + digit.repeat(4) + ".*")));
         refused(() -> jobs.run("lines", "many/" + digit.repeat(40)), "bad-pattern", "10000");
+    }
+
+    private void csvWidth() throws Exception {
+        assertEquals("3\n", result(jobs.run("csv", wide("id,text" + ",".repeat(999_000) + "\n1,abc", ",", 999_000))));
+        Path late = wide("id,text\n" + "1,a\n".repeat(100_000), "a,", 15_000_000);
+        refused(() -> jobs.run("csv", late), "file-corrupt", "line 100002", "1000000 fields");
+        refused(() -> jobs.run("csv", wide("", "a,", 15_000_000)), "file-corrupt", "wide.csv", "line 1");
+    }
+
+    private static Path wide(String before, String field, int count) throws IOException {
+        return Files.writeString(Path.of("wide.csv"), before + field.repeat(count) + "\n");
     }
 
     private void csvLines() throws Exception {

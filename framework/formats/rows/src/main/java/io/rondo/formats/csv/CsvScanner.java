@@ -286,6 +286,7 @@ final class CsvScanner {
     private void listSeparators(int at, long found) {
         if (separators.length - separatorCount < BLOCK + LISTED_AT_ONCE) {
             separators = Arrays.copyOf(separators, 2 * separators.length);
+            stopped |= separatorCount - rowStarts[rows] > RowParser.MAX_FIELDS; // the parser refuses the row
         }
         int[] list = separators;
         int next = separatorCount;

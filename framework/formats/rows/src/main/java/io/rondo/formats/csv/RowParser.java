@@ -20,15 +20,19 @@ final class RowParser {
     /** Bounds the work for a file in which each line opens a quote. */
     static final int MAX_LINES = 1000;
 
+    /** Each field takes memory, so a file without line ends would fill the heap before its row is too long. */
+    static final int MAX_FIELDS = 1_000_000;
+
     static final String MULTILINE = CsvOption.advice("withMultiline()", "multiline");
     static final String NO_QUOTES = CsvOption.advice("withoutQuotes()", "quote=none");
 
-    /** What can be wrong with the quotes of a row. */
+    /** What can be wrong with the quotes or the width of a row. */
     enum Fault {
         OPEN_AT_END_OF_FILE,
         OPEN_FOR_TOO_LONG,
         TEXT_AFTER_QUOTE,
-        BACKSLASH_BEFORE_QUOTE
+        BACKSLASH_BEFORE_QUOTE,
+        TOO_MANY_FIELDS
     }
 
     private final CsvText text;
@@ -69,6 +73,9 @@ final class RowParser {
             add(at);
             if (bytes[at] == '\n') {
                 return at + 1;
+            } else if (fields == MAX_FIELDS) {
+                fault = Fault.TOO_MANY_FIELDS;
+                return firstLine();
             }
         }
     }
@@ -179,7 +186,7 @@ final class RowParser {
     /** Words the fault. */
     BadValue problem() {
         String asText = "If quotes are text in this file, use " + NO_QUOTES;
-        if (syntax.quote() == CsvSyntax.NONE) {
+        if (syntax.quote() == CsvSyntax.NONE && fault != Fault.TOO_MANY_FIELDS) {
             return new BadValue(
                     fault == Fault.OPEN_AT_END_OF_FILE
                             ? "a backslash escapes the end of the file"
@@ -191,6 +198,7 @@ final class RowParser {
                     case OPEN_FOR_TOO_LONG ->
                         "a quote is open for more than " + MAX_LINES + " lines or " + (MAX_SPAN >> 10) + " KiB. "
                                 + asText + ". If a field is that long, use " + MULTILINE;
+                    case TOO_MANY_FIELDS -> "it has more than " + MAX_FIELDS + " fields. Check the file's line ends";
                     case TEXT_AFTER_QUOTE -> wrongQuotes() + asText;
                     case BACKSLASH_BEFORE_QUOTE ->
                         wrongQuotes() + "If a backslash escapes quotes, as Spark writes them, use "
