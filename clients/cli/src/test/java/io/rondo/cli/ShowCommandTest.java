@@ -158,6 +158,14 @@ class ShowCommandTest {
     }
 
     @Test
+    void aWordAmongNumbersAfterAnEmptyLineIsNoHeader() throws Exception {
+        String rest = "\nBergen,unknown\nRome,2800\nParis,2100";
+        assertShows(file("a.csv", "city,pop\nOslo,700\n" + rest), "header in line 1", "Oslo", "String city");
+        assertShows(file("b.csv", "city,pop\n" + rest), "header in line 1", "String city");
+        assertShows(file("c.csv", "Station,Oslo\n\nday,temp\n1,2.5\n2,3\n3,4\n"), "Row(long day, double temp)");
+    }
+
+    @Test
     void filesAreShownAsAJobReadsThem() throws Exception {
         file("in/a.csv", "\n");
         file("in/b.csv", "Order ID,x\n1,2\n,\n\uFEFFOrder ID,x\n");

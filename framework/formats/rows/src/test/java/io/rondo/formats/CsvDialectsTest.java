@@ -161,6 +161,63 @@ class CsvDialectsTest {
     }
 
     @Test
+    void oneDecimalCommaDoesNotRegroupNumbersWithAPoint() throws IOException {
+        String figs = "fig,1.459\n".repeat(150);
+        String typo = "oak,\"7,5\"\n";
+        for (String rows : List.of(
+                figs + typo + figs + "elm,2.5\n",
+                figs + typo,
+                typo + figs,
+                typo + figs + "elm,2.5\n",
+                (figs + typo + figs + "elm,2.5\n")
+                        .replace(",1", "\t1")
+                        .replace(",\"", "\t\"")
+                        .replace(",2", "\t2"))) {
+            var file = MemoryFile.text((rows.contains("\t") ? "item\teuros\n" : "item,euros\n") + rows);
+            for (int size : new int[] {file.bytes.length, 1000}) {
+                for (Price price : file.rows(Csv.rows("in", Price.class).format(), size)) {
+                    assertEquals(
+                            Map.of("fig", "1.459", "oak", "7.5", "elm", "2.5").get(price.item()),
+                            price.euros().toString());
+                }
+            }
+        }
+    }
+
+    @Test
+    void aNumberAgainstTheMarkOfLaterRowsIsABadRow() throws Exception {
+        record Case(char delimiter, String shown, String late) {}
+        for (Case each : List.of(
+                new Case(';', "7,5", "2.5"),
+                new Case('\t', "7,5", "2.5"),
+                new Case(';', "7.5", "2,5"),
+                new Case(',', "1.459", "\"2,5\""))) {
+            String text = "item:euros\n" + "elm:3\n".repeat(150) + "oak:" + each.shown() + "\n"
+                    + ("e".repeat(8000) + ":3\n").repeat(300) + "yew:" + each.late() + "\n";
+            var file = MemoryFile.text(text.replace(':', each.delimiter()));
+            for (int start : new int[] {0, file.bytes.length - 100}) {
+                List<String> rejected = new ArrayList<>();
+                var format = Csv.rows("in", Price.class).format();
+                try (var reader = format.open(file, file.slice(start, file.bytes.length - start))) {
+                    ((RejectingReader) reader).setAside((key, line, row, column, reason) -> rejected.add(row));
+                    while (reader.next()) {
+                        assertTrue(reader.value().euros().intValue() < 10, each.toString());
+                    }
+                }
+                assertEquals(List.of("yew" + each.delimiter() + each.late()), rejected);
+            }
+        }
+    }
+
+    @Test
+    void anotherScriptAfterTheFirstRowsIsNotSetAside() {
+        var file = saved("id,name\n" + "1,a\n".repeat(150) + "2,Самара\n3,Уфа\n", Charset.forName("windows-1251"));
+        String message = assertThrows(UnreadableInput.class, () -> withRejects(file, new ArrayList<>()))
+                .getMessage();
+        assertTrue(message.contains("rondo.csv=charset="), message);
+    }
+
+    @Test
     void aRowInNoCharacterSetIsSetAsideUnlessTheFileIsInAnother() throws Exception {
         List<Long> lines = new ArrayList<>();
         assertEquals(TWO, withRejects(saved("id,name\n1,Malmö\n7,a\u0081\n2,Évora\n", ISO_8859_1), lines));

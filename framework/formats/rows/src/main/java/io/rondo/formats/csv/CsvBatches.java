@@ -159,6 +159,7 @@ final class CsvBatches implements SliceBatches {
     private BadValue undecodable(int row) {
         CsvCharset charset = source.charset();
         boolean guessed = false;
+        BadValue damage = null;
         for (int field = 0; field < columns.length; field++) {
             int position = dialect.header().position(field);
             if (position < 0 || position >= scanner.fields(row)) {
@@ -168,16 +169,18 @@ final class CsvBatches implements SliceBatches {
             int end = scanner.end(row, position);
             if (!charset.isUtf8(text.bytes(), start, end)) {
                 BadValue problem = charset.problem(text.bytes(), start, end);
-                if (problem != null && !dialect.has(CsvDialect.Habit.OTHER_CHARSET)) {
-                    return problem.in(name(field));
-                } else if (problem != null) {
-                    throw problem.in(name(field));
+                if (problem != null
+                        && (dialect.has(CsvDialect.Habit.OTHER_CHARSET)
+                                || charset.looksForeign(text.bytes(), start, end))) {
+                    throw problem.in(name(field)); // shorter words of that script would pass as Windows-1252
+                } else if (problem != null && damage == null) {
+                    damage = problem.in(name(field));
                 }
                 guessed = !charset.isKnown();
             }
         }
-        guessedRows += guessed ? 1 : 0;
-        return null;
+        guessedRows += guessed && damage == null ? 1 : 0;
+        return damage;
     }
 
     private String name(int field) {

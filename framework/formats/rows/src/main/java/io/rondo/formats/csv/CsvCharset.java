@@ -92,26 +92,34 @@ final class CsvCharset {
         if (known != null) {
             return undefined ? new BadValue("the text is not valid in the character set " + known.name()) : null;
         }
-        return undefined || looksForeign(bytes, start, end)
+        return undefined || isDamagedUtf8(bytes, start, end) || looksForeign(bytes, start, end)
                 ? new BadValue("the text is neither UTF-8 nor Windows-1252. Name the file's character set, as in "
                         + CsvOption.advice("withCharset(Charset.forName(\"windows-1251\"))", "charset=windows-1251"))
                 : null;
     }
 
-    /** Nearly all bytes are valid in Windows-1252. This tells it from other scripts, and from UTF-8 with damage. */
-    private static boolean looksForeign(byte[] bytes, int start, int end) {
+    /** Nearly all bytes are valid in Windows-1252. This tells it from other scripts, unless the set is known. */
+    boolean looksForeign(byte[] bytes, int start, int end) {
         int run = 0;
-        for (int at = start; at < end; at++) {
+        for (int at = start; known == null && at < end && run < FOREIGN_LETTERS; at++) {
             int each = bytes[at] & 0xFF;
             int next = at + 1 < end ? bytes[at + 1] & 0xFF : 0;
-            boolean accentInUtf8 = each == 0xC3 && next >= 0xA0 && next <= 0xBF;
-            boolean punctuationInUtf8 = each == 0xE2 && next == 0x80;
             if (each < 0x80) {
                 run = 0;
             } else if (each != next && each > 0xA0 && each != 0xAB && each != 0xBB) { // these are spaces and quotes
                 run++;
             }
-            if (run >= FOREIGN_LETTERS || accentInUtf8 || punctuationInUtf8) {
+        }
+        return run >= FOREIGN_LETTERS;
+    }
+
+    private static boolean isDamagedUtf8(byte[] bytes, int start, int end) {
+        for (int at = start; at + 1 < end; at++) {
+            int each = bytes[at] & 0xFF;
+            int next = bytes[at + 1] & 0xFF;
+            boolean accent = each == 0xC3 && next >= 0xA0 && next <= 0xBF;
+            boolean punctuation = each == 0xE2 && next == 0x80;
+            if (accent || punctuation) {
                 return true;
             }
         }

@@ -221,9 +221,9 @@ final class DialectSearch {
         if (options.gives(CsvOption.DECIMAL)) {
             return options.text(CsvOption.DECIMAL).equals(",") ? NumberStyle.COMMA : NumberStyle.POINT;
         }
-        return NumberStyle.shownBy(
-                numbersIn(rows, header, options),
-                syntax.delimiter() == ';' ? NumberStyle.SEMICOLONS : NumberStyle.USUAL);
+        var evidence = new MarkEvidence(syntax);
+        evidence.add(numbersIn(rows, header, options));
+        return evidence.style();
     }
 
     /** The values that may show the decimal mark. */

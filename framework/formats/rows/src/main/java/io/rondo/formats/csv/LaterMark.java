@@ -9,7 +9,6 @@ import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.text.OpenMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,15 +20,16 @@ final class LaterMark implements OpenMark {
     private final FileSlice slice;
     private final CsvDialect dialect;
 
-    /** The numbers that fit only one mark, from the first sample of rows that has any; null before the search. */
-    private List<String> evidence;
+    private final MarkEvidence evidence;
 
+    /** Null before the search. */
     private NumberStyle shown;
 
     LaterMark(InputFile file, FileSlice slice, CsvDialect dialect) {
         this.file = file;
         this.slice = slice;
         this.dialect = dialect;
+        evidence = new MarkEvidence(dialect.syntax());
     }
 
     @Override
@@ -38,29 +38,25 @@ final class LaterMark implements OpenMark {
     }
 
     @Override
+    public boolean isComma() {
+        return shown() == NumberStyle.COMMA;
+    }
+
+    @Override
     public Object parse(ScalarType type, String text) {
-        NumberStyle open = dialect.numbers();
-        NumberStyle own = styleOf(text);
-        Object value = type.parse(text, own == open && hasMark(text) ? shown() : open);
-        if (own == NumberStyle.COMMA && open == NumberStyle.USUAL && shown() == open && evidence.isEmpty()) {
-            throw BadValue.ambiguous(text + " has a decimal comma, but the start of the file has none, so a point in"
-                    + " other rows may group digits. Give the decimal mark with "
-                    + CsvOption.advice("withDecimalMark(',')", "decimal=,"));
+        Object value = type.parse(text, MarkEvidence.hasMark(text) ? shown() : dialect.numbers());
+        if (shown == NumberStyle.USUAL && evidence.isNewComma(text)) {
+            String problem =
+                    text + " has a decimal comma, but the start of the file does not show that mark, so a point"
+                            + " in other rows may group digits. Give the decimal mark with "
+                            + CsvOption.advice("withDecimalMark(',')", "decimal=,");
+            throw evidence.mayBeTypo(text) ? new BadValue(problem) : BadValue.ambiguous(problem);
         }
         return value;
     }
 
-    private NumberStyle styleOf(String text) {
-        return hasMark(text) ? NumberStyle.shownBy(List.of(text), dialect.numbers()) : dialect.numbers();
-    }
-
-    private static boolean hasMark(String text) {
-        return text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
-    }
-
     private NumberStyle shown() {
         if (shown == null) {
-            evidence = new ArrayList<>();
             try (var source = new CsvSource(file, slice)) {
                 search(new CsvHead(source.head(dialect.options()), source.charset()));
             } catch (IOException e) {
@@ -68,7 +64,7 @@ final class LaterMark implements OpenMark {
             } catch (BadValue tooLong) {
                 // The slice that has the row reports it.
             }
-            shown = NumberStyle.shownBy(evidence, dialect.numbers());
+            shown = evidence.style();
         }
         return shown;
     }
@@ -77,13 +73,9 @@ final class LaterMark implements OpenMark {
         for (long line = 0; line < dialect.linesBefore(); line++) {
             head.skipLine();
         }
-        for (int at = head.start(); evidence.isEmpty() && at - head.start() < CsvHead.SURVEY_BYTES; ) {
+        for (int at = head.start(); !evidence.conflicts() && at - head.start() < CsvHead.SURVEY_BYTES; ) {
             List<Row> rows = head.sample(dialect.syntax(), at);
-            for (String number : DialectSearch.numbersIn(rows, dialect.header(), dialect.options())) {
-                if (styleOf(number) != dialect.numbers()) {
-                    evidence.add(number);
-                }
-            }
+            evidence.add(DialectSearch.numbersIn(rows, dialect.header(), dialect.options()));
             if (rows.isEmpty()) {
                 return;
             }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Guesses the table of a file from its shape, where no record names its columns. That is good enough to show it to a
@@ -108,11 +109,24 @@ final class TableGuess {
                     && row.width() > 1
                     && namesNumbers(row, rows)
                     && !row.values().equals(rows.get(0).values())
-                    && row.values().stream().noneMatch(NUMBER_OR_TIME.asMatchPredicate())) {
+                    && row.values().stream().noneMatch(NUMBER_OR_TIME.asMatchPredicate())
+                    && !continuesTable(i, rows)) {
                 return rows.subList(i, rows.size());
             }
         }
         return rows;
+    }
+
+    /** Whether the first row may be the header of a later one. A fact may have a word above numbers as well. */
+    private static boolean continuesTable(int index, List<Row> rows) {
+        int width = rows.get(index).width();
+        if (rows.get(0).width() != width || !namesNumbers(rows.get(0), rows)) {
+            return false;
+        }
+        List<Row> below = rows.subList(index + 1, rows.size());
+        return index == 1
+                ? !IntStream.range(0, width).allMatch(column -> holdsMostly(NUMBER_OR_TIME, below, column))
+                : rows.subList(1, index).stream().anyMatch(row -> row.width() == width && !namesNumbers(row, rows));
     }
 
     /** The first row that is as wide as most, and nearly as full as the fullest. Titles and groups of names are not. */

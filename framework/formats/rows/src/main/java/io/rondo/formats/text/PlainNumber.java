@@ -105,6 +105,10 @@ final class PlainNumber {
         return scale == 0 && digits <= max;
     }
 
+    boolean hasDecimals() {
+        return scale > 0;
+    }
+
     /** Whether the point might as well group digits, as in 1.234. */
     boolean mayBeGrouped() {
         return scale == 3 && digits >= 1_000 && digits < 1_000_000;

@@ -175,7 +175,7 @@ public final class TextColumn {
     }
 
     private boolean setNumber(int row) {
-        if (openMark != null && number.mayBeGrouped() && !openMark.isPoint()) {
+        if (openMark != null && number.hasDecimals() && !pointIsMark()) {
             return false;
         } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
@@ -191,6 +191,10 @@ public final class TextColumn {
             return false;
         }
         return true;
+    }
+
+    private boolean pointIsMark() {
+        return number.mayBeGrouped() ? openMark.isPoint() : !openMark.isComma();
     }
 
     private Object parse(byte[] bytes, int start, int end) {
