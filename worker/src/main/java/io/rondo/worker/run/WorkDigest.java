@@ -10,6 +10,7 @@ import io.rondo.plan.InputSplit;
 import io.rondo.plan.io.Passwords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Tells whether a run repeats another: whether it has the same program, jars, arguments, settings of its own, side
@@ -25,19 +28,29 @@ import java.util.zip.ZipFile;
  * engine's settings, and how files are cut into splits.
  */
 final class WorkDigest {
+    /** Makes each guess at a password take some hundredths of a second. */
+    private static final int ROUNDS = 100_000;
+
+    private static final int DIGEST_BITS = 256;
+
     private WorkDigest() {}
 
     static String of(JobSubmission submission, List<InputSplit> splits) {
         Set<String> parts = new TreeSet<>();
+        Set<String> secrets = new TreeSet<>();
         parts.add("program " + submission.code().programClass());
-        List<String> arguments = withoutPasswords(submission.code());
+        List<String> arguments = submission.code().arguments();
+        List<String> shown = withoutPasswords(submission.code());
         for (int i = 0; i < arguments.size(); i++) {
-            parts.add("argument " + i + " " + arguments.get(i));
+            String word = arguments.get(i);
+            (word.equals(shown.get(i)) ? parts : secrets).add("argument " + i + " " + delimited(word));
         }
         for (Map.Entry<String, String> setting : submission.settings().entrySet()) {
             String key = setting.getKey();
             if (!key.startsWith("rondo.")) {
-                parts.add("setting " + key + "=" + Passwords.hiddenInSetting(key, setting.getValue()));
+                String value = setting.getValue();
+                (value.equals(Passwords.hiddenInSetting(key, value)) ? parts : secrets)
+                        .add("setting " + delimited(key) + delimited(value));
             }
         }
         for (Artifact artifact : submission.code().jars()) {
@@ -61,7 +74,26 @@ final class WorkDigest {
                         + HexFormat.of().formatHex(split.ofSource().get().bytes()));
             }
         }
-        return of(String.join("\n", parts));
+        String plain = of(String.join("\n", parts));
+        return secrets.isEmpty() ? plain : slowDigest(String.join("\n", secrets), plain);
+    }
+
+    private static String delimited(String text) {
+        return text.length() + ":" + text;
+    }
+
+    /** What looks like a password may be a page's token, so it counts; but a quick digest would give a real one away. */
+    private static String slowDigest(String secrets, String salt) {
+        PBEKeySpec key =
+                new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), ROUNDS, DIGEST_BITS);
+        try {
+            return HexFormat.of()
+                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                            .generateSecret(key)
+                            .getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This Java cannot digest passwords with PBKDF2", e);
+        }
     }
 
     /** A jar that is built again has other times in it, so only the names and checksums of its entries count. */
@@ -80,7 +112,7 @@ final class WorkDigest {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** A password could be guessed from its digest. Most arguments are plain paths, and need no search. */
+    /** Most arguments are plain paths, and need no search. */
     private static List<String> withoutPasswords(ProgramCode code) {
         for (String word : code.arguments()) {
             if (word.startsWith("-") || word.contains(" ") || word.contains("=") || word.contains(":")) {

@@ -385,13 +385,35 @@ class RecoveryTest {
     }
 
     @Test
-    void aPasswordAfterItsOptionIsNeitherRecordedNorDigested() throws IOException {
+    void aPasswordAfterItsOptionIsNotRecorded() throws IOException {
         dieAfterDecision("ledger --password hunter2");
         for (Optional<byte[]> content : world.files.values()) {
             assertFalse(new String(content.orElse(new byte[0]), StandardCharsets.ISO_8859_1).contains("hunter2"));
         }
-        world.process().run("ledger --password changed", false);
+        world.process().run("ledger --password hunter2", false);
         assertOnce(world, "ledger", "");
+    }
+
+    @Test
+    void anArgumentThatLooksLikeASecretTellsRunsApart() throws IOException {
+        dieAfterDecision("ledger --page-token 17");
+        world.process().run("ledger --page-token 18", false);
+        assertEquals(2, world.booked.size());
+    }
+
+    @Test
+    void aSettingThatLooksLikeASecretTellsRunsApart() {
+        assertNotEquals(work(List.of(), Map.of("page.token", "17")), work(List.of(), Map.of("page.token", "18")));
+    }
+
+    @Test
+    void aLineBreakInAnArgumentDoesNotMakeItTwo() {
+        assertNotEquals(work(List.of("a", "b"), Map.of()), work(List.of("a\nargument 1 b"), Map.of()));
+    }
+
+    private static String work(List<String> arguments, Map<String, String> settings) {
+        ProgramCode code = new ProgramCode("Job", arguments, List.of());
+        return WorkDigest.of(new JobSubmission("", "", "", code, "", "/job", 1, 0, List.of(), settings), List.of());
     }
 
     @Test
