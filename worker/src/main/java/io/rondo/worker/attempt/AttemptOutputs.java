@@ -29,8 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +52,11 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private final Path scratch;
     private final TaskOutputs writers;
     private final DiskWaits closing = new DiskWaits();
-    /** One for each closed file, in any order. */
-    private final Queue<OutputFiles> files = new ConcurrentLinkedQueue<>();
+    /** One for each closed file, by the turn in which its writer closed it: the disk's order differs between runs. */
+    private final Map<Integer, OutputFiles> files = new ConcurrentSkipListMap<>();
 
     private int created;
+    private int turns;
     private boolean writing;
     private volatile boolean ended;
 
@@ -155,19 +155,20 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
                     return;
                 }
                 closed = true;
+                int turn = turns++;
                 if (ended) {
                     file.close();
                 } else if (written > SMALL_FILE_BYTES) {
-                    closing.runHere(this::closeNow);
+                    closing.runHere(() -> closeNow(turn));
                 } else {
-                    closing.start(this::closeNow);
+                    closing.start(() -> closeNow(turn));
                 }
             }
 
-            private void closeNow() throws IOException {
+            private void closeNow(int turn) throws IOException {
                 file.close();
                 if (!ended) {
-                    files.add(file.result(output));
+                    files.put(turn, file.result(output));
                 }
             }
         };
@@ -234,7 +235,7 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         closing.await();
         ended = true;
         FaultPoint.ATTEMPT_SEALED.reached();
-        return new TaskManifest(id, List.copyOf(files), counters, receipts);
+        return new TaskManifest(id, List.copyOf(files.values()), counters, receipts);
     }
 
     /** Closes all files if they were not prepared; failures to close are only logged. */

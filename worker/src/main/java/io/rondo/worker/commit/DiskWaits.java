@@ -36,7 +36,13 @@ public final class DiskWaits implements AutoCloseable {
         } else if (threads == null) {
             threads = Executors.newFixedThreadPool(AT_ONCE, new DaemonThreads("disk-wait"));
         }
-        acquire(1);
+        try {
+            acquire(1);
+        } catch (InterruptedIOException e) {
+            failure.compareAndSet(null, e); // since nobody will await the step
+            threads.execute(() -> take(step)); // it may have a file to close
+            throw e;
+        }
         threads.execute(() -> {
             try {
                 take(step);

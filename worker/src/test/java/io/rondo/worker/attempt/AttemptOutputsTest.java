@@ -28,6 +28,7 @@ import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -122,6 +123,22 @@ class AttemptOutputsTest {
             assertEquals(2, openFiles());
         }
         assertEquals(0, openFiles());
+    }
+
+    @Test
+    void manySmallFilesAreListedInTheOrderOfTheirWriter() throws IOException {
+        List<String> names = new ArrayList<>();
+        try (AttemptOutputs outputs = outputs(List.of(new Broken(true)))) {
+            for (int i = 0; i < 100; i++) {
+                names.add("d" + i + "/part-m-00000");
+                outputs.create(0, names.get(i)).close();
+            }
+            assertEquals(
+                    names,
+                    outputs.prepare(Map.of()).outputs().stream()
+                            .map(files -> files.files().get(0).name())
+                            .toList());
+        }
     }
 
     @Test

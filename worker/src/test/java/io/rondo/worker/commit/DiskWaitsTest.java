@@ -4,9 +4,13 @@ import static io.rondo.worker.commit.DiskWaits.AT_ONCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +38,23 @@ class DiskWaitsTest {
             waits.await();
         }
         assertEquals(3 * AT_ONCE, ended.get());
+    }
+
+    @Test
+    void aStepRunsEvenIfTheWaitForAThreadIsInterrupted() throws Exception {
+        Phaser disk = new Phaser(1);
+        CountDownLatch ran = new CountDownLatch(1);
+        try (DiskWaits waits = afterTheFirstSteps()) {
+            for (int i = 0; i < AT_ONCE; i++) {
+                waits.start(() -> disk.awaitAdvance(0));
+            }
+            Thread.currentThread().interrupt();
+            assertThrows(InterruptedIOException.class, () -> waits.start(ran::countDown));
+            assertTrue(Thread.interrupted());
+            disk.arrive();
+            assertThrows(InterruptedIOException.class, waits::await, "even if a program has caught it");
+        }
+        assertTrue(ran.await(1, TimeUnit.MINUTES));
     }
 
     @Test
