@@ -2,6 +2,7 @@ package io.rondo.engine.sort;
 
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -64,30 +65,38 @@ final class Arena extends ByteOutput {
     /** Raises the capacity and keeps the records. */
     void enlarge(int larger) {
         capacity = larger;
-        enlarged = true;
         if (bytes.length < larger + SLACK) {
             byte[] array = spareOrNew(larger + SLACK);
             System.arraycopy(bytes, 0, array, 0, position);
+            offerAsSpare();
             bytes = array;
         }
+        enlarged = true;
         limit = Math.max(limit, larger);
     }
 
+    /** A longer spare would hold memory that was not granted, so it is left for an arena of its size. */
     private static byte[] spareOrNew(int length) {
-        for (WeakReference<byte[]> spare; (spare = SPARE.poll()) != null; ) {
+        for (WeakReference<byte[]> spare : List.copyOf(SPARE)) {
             byte[] array = spare.get();
-            if (array != null && array.length >= length) {
+            if (array == null) {
+                SPARE.remove(spare);
+            } else if (array.length == length && SPARE.remove(spare)) {
                 return array;
             }
         }
         return new byte[length];
     }
 
-    /** Gives up the array and the records. Repeatable. */
-    void release() {
+    private void offerAsSpare() {
         if (enlarged) {
             SPARE.add(new WeakReference<>(bytes));
         }
+    }
+
+    /** Gives up the array and the records. Repeatable. */
+    void release() {
+        offerAsSpare();
         enlarged = false;
         bytes = new byte[SLACK];
         position = 0;
