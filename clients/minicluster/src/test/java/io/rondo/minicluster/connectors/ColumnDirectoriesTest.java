@@ -19,9 +19,6 @@ import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.nio.charset.StandardCharsets;
@@ -141,22 +138,6 @@ class ColumnDirectoriesTest {
                 IllegalArgumentException.class,
                 "too long a name",
                 sales -> sales.write(csv(), "a", sale -> "/".repeat(90)));
-    }
-
-    public static final class LongNames implements Program {
-        @Override
-        public void define(Plan plan, Args args) {
-            sales(plan, 1).write(Csv.rows(args.get(0)), "a", sale -> "x".repeat(300));
-        }
-    }
-
-    @Test
-    void tooLongANameFailsTheJobAtTheFirstAttempt(MiniCluster cluster) {
-        JobStatus status = cluster.outcome(TestJob.of(LongNames.class, directory.resolve("long")));
-        assertEquals("not-serialisable", status.failure().code());
-        assertEquals(
-                new AttemptId(status.job(), StageKind.MAP.stage(), 0, 0).toString(),
-                status.failure().attempt());
     }
 
     private void assertRefused(Class<? extends Exception> kind, String words, Consumer<Dataset<Long, Sale>> write) {

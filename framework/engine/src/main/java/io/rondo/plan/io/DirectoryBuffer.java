@@ -61,7 +61,7 @@ final class DirectoryBuffer implements Closeable {
 
     private Directory newDirectory(String name) {
         if (directories.size() == MAX_DIRECTORIES) {
-            throw new RefusedDirectory(RefusedDirectory.TOO_MANY + MAX_DIRECTORIES
+            throw new RefusedDirectory("A task writes to more than " + MAX_DIRECTORIES
                     + " directories. Name fewer, or group the records by their directory first, with more reducers.");
         }
         return new Directory(paths.apply(name));

@@ -61,7 +61,7 @@ final class DirectoryNames {
         if (names.size() > MAX_DEPTH
                 || bytes(path) > MAX_PATH_BYTES
                 || names.stream().anyMatch(name -> bytes(name) > MAX_NAME_BYTES)) {
-            throw new RefusedDirectory(RefusedDirectory.TOO_LONG + path.substring(0, path.offsetByCodePoints(0, SHOWN))
+            throw new RefusedDirectory("The directory " + path.substring(0, path.offsetByCodePoints(0, SHOWN))
                     + "… has too long a name. The limits are " + MAX_NAME_BYTES + " bytes a level, " + MAX_DEPTH
                     + " levels, and " + MAX_PATH_BYTES + " bytes in all.");
         }

@@ -19,7 +19,6 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
 import io.rondo.plan.CounterNames;
-import io.rondo.plan.io.RefusedDirectory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -206,9 +205,6 @@ final class ReportHandler {
     private Verdict verdict(Job job, Task task, Report.Failed failed, String message) {
         if (failed.kind() != ErrorKind.USER && OutputActionPlanner.cleansReservedSink(job, failed.attempt())) {
             return Verdict.RETRY_FOREVER;
-        }
-        if (RefusedDirectory.isReportedAs(failed.code(), message)) {
-            return Verdict.FAIL_JOB; // every attempt would meet the limit
         }
         int same = (int) task.attempts().stream()
                 .filter(attempt -> attempt.message().equals(message))
