@@ -28,7 +28,7 @@ import javax.crypto.spec.PBEKeySpec;
  * engine's settings, and how files are cut into splits.
  */
 final class WorkDigest {
-    /** Makes each guess at a password take some hundredths of a second. */
+    /** Makes each guess at a secret take some hundredths of a second. */
     private static final int ROUNDS = 100_000;
 
     private static final int DIGEST_BITS = 256;
@@ -43,14 +43,22 @@ final class WorkDigest {
         List<String> shown = withoutPasswords(submission.code());
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
-            (word.equals(shown.get(i)) ? parts : secrets).add("argument " + i + " " + delimited(word));
+            if (word.equals(shown.get(i))) {
+                parts.add("argument " + i + " " + delimited(word));
+            } else {
+                String option = i > 0 && arguments.get(i - 1).startsWith("-") ? arguments.get(i - 1) : "";
+                secrets.add("argument " + i + " " + delimited(Passwords.withoutLogins(option, word)));
+            }
         }
         for (Map.Entry<String, String> setting : submission.settings().entrySet()) {
             String key = setting.getKey();
             if (!key.startsWith("rondo.")) {
                 String value = setting.getValue();
-                (value.equals(Passwords.hiddenInSetting(key, value)) ? parts : secrets)
-                        .add("setting " + delimited(key) + delimited(value));
+                if (value.equals(Passwords.hiddenInSetting(key, value))) {
+                    parts.add("setting " + delimited(key) + delimited(value));
+                } else {
+                    secrets.add("setting " + delimited(key) + delimited(Passwords.withoutLogins(key, value)));
+                }
             }
         }
         for (Artifact artifact : submission.code().jars()) {
@@ -82,7 +90,7 @@ final class WorkDigest {
         return text.length() + ":" + text;
     }
 
-    /** What looks like a password may be a page's token, so it counts; but a quick digest would give a real one away. */
+    /** What looks like a secret may be a page's token, so it counts; but a quick digest would give a real one away. */
     private static String slowDigest(String secrets, String salt) {
         PBEKeySpec key =
                 new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), ROUNDS, DIGEST_BITS);
@@ -92,7 +100,7 @@ final class WorkDigest {
                             .generateSecret(key)
                             .getEncoded());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("This Java cannot digest passwords with PBKDF2", e);
+            throw new IllegalStateException("This Java cannot digest secrets with PBKDF2", e);
         }
     }
 

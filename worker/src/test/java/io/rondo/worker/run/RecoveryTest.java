@@ -385,12 +385,12 @@ class RecoveryTest {
     }
 
     @Test
-    void aPasswordAfterItsOptionIsNotRecorded() throws IOException {
+    void aPasswordAfterItsOptionIsNeitherRecordedNorDigested() throws IOException {
         dieAfterDecision("ledger --password hunter2");
         for (Optional<byte[]> content : world.files.values()) {
             assertFalse(new String(content.orElse(new byte[0]), StandardCharsets.ISO_8859_1).contains("hunter2"));
         }
-        world.process().run("ledger --password hunter2", false);
+        world.process().run("ledger --password changed", false);
         assertOnce(world, "ledger", "");
     }
 
@@ -404,6 +404,18 @@ class RecoveryTest {
     @Test
     void aSettingThatLooksLikeASecretTellsRunsApart() {
         assertNotEquals(work(List.of(), Map.of("page.token", "17")), work(List.of(), Map.of("page.token", "18")));
+    }
+
+    @Test
+    void aChangedPasswordMakesNoOtherWork() {
+        for (String word : List.of("jdbc:x://h/db?password=%s&schema=%s", "postgres://me:%s@h/%s")) {
+            String first = work(List.of(word.formatted("old", "a")), Map.of());
+            assertEquals(first, work(List.of(word.formatted("new", "a")), Map.of()));
+            assertNotEquals(first, work(List.of(word.formatted("old", "b")), Map.of()));
+        }
+        assertEquals(
+                work(List.of("--password", "old"), Map.of("db.password", "old")),
+                work(List.of("--password", "new"), Map.of("db.password", "new")));
     }
 
     @Test

@@ -29,7 +29,26 @@ public final class Passwords {
     private static final Pattern SECRET_MEMBER =
             Pattern.compile("(?:" + SECRET_KEY.pattern() + ")\\w{0,20}[\"']?\\s*:");
 
+    /** Unlike a token or a key, a value of this name is a secret for certain. */
+    private static final String LOGIN = "(?i)(?:password\\d?|passwd|pwd|passphrase)";
+
+    private static final Pattern LOGIN_NAME = Pattern.compile("[\\w.-]*" + LOGIN);
+    private static final Pattern LOGIN_VALUE = Pattern.compile("(" + LOGIN + "(?:=|\\s+))[^&;\\s]*");
+
     private Passwords() {}
+
+    /**
+     * A value without the passwords of logins, but with all else that it has.
+     *
+     * @param name its option or the key of its setting; may be empty
+     */
+    public static String withoutLogins(String name, String value) {
+        return LOGIN_NAME.matcher(name).matches()
+                ? ""
+                : BEFORE_HOST
+                        .matcher(LOGIN_VALUE.matcher(value).replaceAll("$1"))
+                        .replaceAll("$1@");
+    }
 
     /**
      * The text with stars for the passwords of URLs, and for values such as {@code sslpassword=…} and {@code token=…}.
