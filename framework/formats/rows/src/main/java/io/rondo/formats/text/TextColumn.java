@@ -39,6 +39,7 @@ public final class TextColumn {
     /** Null unless the values are numbers whose decimal mark is yet to be found. */
     private final OpenMark openMark;
 
+    private final boolean pointInDoubt;
     private final PlainNumber number;
     private final ValueCache cache;
 
@@ -54,6 +55,7 @@ public final class TextColumn {
         this.style = style;
         this.openMark =
                 Number.class.isAssignableFrom(type.javaClass()) && type.numberStyle(style) == style ? openMark : null;
+        pointInDoubt = this.openMark != null || style == NumberStyle.SEMICOLONS;
         number = new PlainNumber(style == NumberStyle.COMMA ? ',' : '.');
         route = hasPattern() ? Route.CACHED : route(type);
         maxWhole = switch (type.kind()) {
@@ -175,7 +177,7 @@ public final class TextColumn {
     }
 
     private boolean setNumber(int row) {
-        if (openMark != null && number.hasDecimals() && !pointIsMark()) {
+        if (pointInDoubt && number.hasDecimals() && !pointIsMark()) {
             return false;
         } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
@@ -194,6 +196,9 @@ public final class TextColumn {
     }
 
     private boolean pointIsMark() {
+        if (openMark == null) {
+            return !number.mayBeGrouped();
+        }
         return number.mayBeGrouped() ? openMark.isPoint() : !openMark.isComma();
     }
 

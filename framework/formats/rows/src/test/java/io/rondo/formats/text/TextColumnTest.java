@@ -51,10 +51,11 @@ class TextColumnTest {
     void numbersAtTheLimitsOfTheirTypesAreThoseOfTheJdk() {
         assertLikeOracle(
                 Numbers.class,
-                List.of(("/./-/-./-0/-0.0/0./.0/1.2.3/127/128/-128/-129/32768/2147483648/-2147483648/16777217/1677721.7"
-                                + "/9007199254740993/900719925474099.3/9223372036854775807/9223372036854775808"
-                                + "/-9223372036854775808/18446744073709551617/.000000000000000001/0.00000000001")
-                        .split("/", -1)));
+                List.of(
+                        ("15.332/-1.000/0.123/1234.567//./-/-./-0/-0.0/0./.0/1.2.3/127/128/-128/-129/32768/2147483648/-2147483648/16777217/1677721.7"
+                                        + "/9007199254740993/900719925474099.3/9223372036854775807/9223372036854775808"
+                                        + "/-9223372036854775808/18446744073709551617/.000000000000000001/0.00000000001")
+                                .split("/", -1)));
     }
 
     @Test
@@ -125,8 +126,13 @@ class TextColumnTest {
     }
 
     private void assertLikeOracle(Class<?> record, List<String> texts) {
+        for (NumberStyle style : NumberStyle.values()) {
+            assertLikeOracle(record, texts, style);
+        }
+    }
+
+    private void assertLikeOracle(Class<?> record, List<String> texts, NumberStyle style) {
         for (ScalarType type : RowType.of(record).scalars("text")) {
-            NumberStyle style = NumberStyle.values()[random.nextInt(NumberStyle.values().length)];
             Column column = Column.of(type.javaClass(), 1);
             var parser = new TextColumn(type, column, 1, style, null);
             for (String text : texts) {
