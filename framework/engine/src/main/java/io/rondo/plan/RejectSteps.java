@@ -69,14 +69,14 @@ final class RejectSteps {
                     + " bad. To parse lines yourself, use read and then mapWithRejects.");
         }
         RejectLimit limit = capped(own);
-        return both(read, tallied(List.of(tapReader(read, 0, limit)), limit));
+        return both(read, tallied(List.of(tapReader(read, new RejectTap(0, limit, true))), limit));
     }
 
     <K, V> WithRejects<K, V> ofMap(
             Flow records, Function1<Object, Object> function, StepTypes types, RejectLimit own, List<Class<?>> named) {
         RejectingMapper.check(named);
         RejectLimit limit = capped(own);
-        RejectTap tap = new RejectTap(0, limit);
+        RejectTap tap = new RejectTap(0, limit, false);
         Optional<TappedInput> input = straightFrom(records.step());
         input.ifPresent(tapped -> tapped.tapFunction(tap));
         Flow mapped =
@@ -129,7 +129,7 @@ final class RejectSteps {
         RejectLimit limit = capped(RejectLimit.NONE);
         List<Flow> taps = new ArrayList<>();
         for (Flow read : open) {
-            taps.add(tapReader(read, taps.size(), limit));
+            taps.add(tapReader(read, new RejectTap(taps.size(), limit, open.size() == 1)));
         }
         plan.writeRejects(tallied(taps, limit), new Output<>(path, new RejectLines()));
     }
@@ -147,8 +147,7 @@ final class RejectSteps {
                 : new RejectLimit(Math.min(limit.count(), Long.parseLong(maxRejects)), limit.share());
     }
 
-    private Flow tapReader(Flow read, int number, RejectLimit limit) {
-        RejectTap tap = new RejectTap(number, limit);
+    private Flow tapReader(Flow read, RejectTap tap) {
         inputOf(read.step()).tapped().orElseThrow().tapReader(tap);
         return tapped(read, tap);
     }

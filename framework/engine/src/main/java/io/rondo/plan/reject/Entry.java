@@ -1,7 +1,7 @@
 package io.rondo.plan.reject;
 
 /**
- * A value of the shuffle of rejects: a reject, or at a {@link Place#isEnd} what has been read.
+ * The values of the shuffle of rejects are lists of these: a reject, or at a {@link Place#isEnd} what has been read.
  *
  * @param line a reject's line within its slice; at an end, the lines of the slice
  * @param rows at an end, the rows or records that count for a share
@@ -9,5 +9,10 @@ package io.rondo.plan.reject;
 record Entry(long line, long rows, String text, String column, String reason) {
     static Entry ofEnd(long lines, long rows) {
         return new Entry(lines, rows, null, null, null);
+    }
+
+    /** About the size of a reject. */
+    int chars() {
+        return (text == null ? 0 : text.length()) + (reason == null ? 0 : reason.length()) + 1;
     }
 }

@@ -7,6 +7,7 @@ import io.rondo.plan.codec.Codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The codecs of the shuffle of rejects, each for one thread. The general codec of records would do, but compiling it
@@ -76,24 +77,36 @@ public final class RejectCodecs {
         }
     }
 
-    /** The numbers, and each text after its length plus one; null has 0. */
+    /** The count, and for each entry its numbers, and each text after its length plus one; null has 0. */
     private static final class Entries implements Codec<Object> {
         private static final int NUMBERS = 2 * Long.BYTES;
 
         @Override
         public void write(Object value, ByteOutput out) {
-            Entry entry = (Entry) value;
-            ByteBuffer numbers =
-                    ByteBuffer.allocate(NUMBERS).putLong(entry.line()).putLong(entry.rows());
-            out.write(numbers.array(), 0, NUMBERS);
-            for (String text : new String[] {entry.text(), entry.column(), entry.reason()}) {
-                if (text == null) {
-                    out.writeLength(0);
-                } else {
-                    byte[] bytes = encoded(text);
-                    out.writeLength(bytes.length + 1);
-                    out.write(bytes, 0, bytes.length);
-                }
+            List<?> entries = (List<?>) value;
+            out.writeLength(entries.size());
+            ByteBuffer numbers = ByteBuffer.allocate(NUMBERS);
+            for (Object each : entries) {
+                Entry entry = (Entry) each;
+                out.write(
+                        numbers.putLong(0, entry.line())
+                                .putLong(Long.BYTES, entry.rows())
+                                .array(),
+                        0,
+                        NUMBERS);
+                writeText(entry.text(), out);
+                writeText(entry.column(), out);
+                writeText(entry.reason(), out);
+            }
+        }
+
+        private static void writeText(String text, ByteOutput out) {
+            if (text == null) {
+                out.writeLength(0);
+            } else {
+                byte[] bytes = encoded(text);
+                out.writeLength(bytes.length + 1);
+                out.write(bytes, 0, bytes.length);
             }
         }
 
@@ -110,9 +123,15 @@ public final class RejectCodecs {
 
         @Override
         public Object read(ByteInput in) {
-            ByteBuffer numbers = ByteBuffer.wrap(in.bytes, in.position, NUMBERS);
-            in.position += NUMBERS;
-            return new Entry(numbers.getLong(), numbers.getLong(), text(in), text(in), text(in));
+            Entry[] entries = new Entry[in.readLength()];
+            ByteBuffer numbers = ByteBuffer.wrap(in.bytes);
+            for (int i = 0; i < entries.length; i++) {
+                long line = numbers.getLong(in.position);
+                long rows = numbers.getLong(in.position + Long.BYTES);
+                in.position += NUMBERS;
+                entries[i] = new Entry(line, rows, text(in), text(in), text(in));
+            }
+            return Arrays.asList(entries);
         }
 
         private static String text(ByteInput in) {

@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reject;
 import io.rondo.api.RejectLimit;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -41,8 +42,13 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) {
         Place place = (Place) key;
-        Entry entry = (Entry) value;
         Source source = sources.computeIfAbsent(place.tap(), tap -> new Source());
+        for (Object entry : (List<?>) value) {
+            add(place, source, (Entry) entry, out);
+        }
+    }
+
+    private void add(Place place, Source source, Entry entry, Emitter<Object, Object> out) {
         if (place.isEnd()) {
             source.rows += entry.rows();
             if (!place.equals(source.end)) { // an input may name a file twice

@@ -5,7 +5,7 @@ package io.rondo.plan.reject;
  * the slices before it are to be added.
  */
 public interface RejectingReader {
-    /** Takes the rows that the reader leaves out. */
+    /** Takes the rows that the reader leaves out, in their order. */
     interface Rejects {
         /** @param key the one that the row would have had */
         void add(long key, long line, String text, String column, String reason);

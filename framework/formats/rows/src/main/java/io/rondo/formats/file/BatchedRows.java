@@ -200,7 +200,9 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
             left = withoutBad(rows, left);
             construct(rows, left);
         }
-        return withoutBad(rows, left);
+        left = withoutBad(rows, left);
+        problems.drainTo(this::reject);
+        return left;
     }
 
     /** Finds the rows that the record's constructor refuses. */
@@ -230,9 +232,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         if (ambiguous != null) {
             throw failure(ambiguous);
         }
-        int left = problems.removeFrom(rows, count);
-        problems.drainTo(this::reject);
-        return left;
+        return problems.removeFrom(rows, count);
     }
 
     private void reject(int row, BadValue problem) {

@@ -2,6 +2,7 @@ package io.rondo.formats.file;
 
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.batch.Column;
+import java.util.Arrays;
 
 /** The bad rows of a batch that have not been dealt with yet. */
 final class RowProblems implements BadRows {
@@ -42,10 +43,13 @@ final class RowProblems implements BadRows {
         return kept;
     }
 
-    /** Passes on the bad rows, and forgets them. */
+    /** Passes on the bad rows in their order, and forgets them. */
     void drainTo(BadRows next) {
-        while (count > 0) {
-            int row = rows[--count];
+        int drained = count;
+        count = 0;
+        Arrays.sort(rows, 0, drained);
+        for (int i = 0; i < drained; i++) {
+            int row = rows[i];
             BadValue problem = byRow[row];
             byRow[row] = null;
             next.add(row, problem);
