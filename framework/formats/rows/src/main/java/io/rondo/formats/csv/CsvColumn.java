@@ -10,6 +10,8 @@ import java.util.Arrays;
 
 /** Parses the fields of one column of a file. It knows nulls and quotes, and leaves the rest to a TextColumn. */
 final class CsvColumn {
+    private static final int ASCII = 128;
+
     private final CsvScanner scanner;
     private final String name;
     private final int position;
@@ -31,6 +33,11 @@ final class CsvColumn {
 
     /** Whether a field that looks like a plain number or date is one. */
     private final boolean plainFirst;
+
+    /** The values of the fields of one ASCII character that have been met, such as flags. Null if none are kept. */
+    private final Object[] ofCharacter;
+
+    private boolean hasCharacters;
 
     /**
      * @param openMark null if the dialect has the decimal mark
@@ -59,6 +66,7 @@ final class CsvColumn {
                 && "-.,0123456789".indexOf(quote) < 0
                 && dialect.options().nullTexts().stream()
                         .allMatch(text -> text.chars().noneMatch(Character::isDigit));
+        ofCharacter = column.objects == null || values.hasPlainForm() || values.holdsBytes() ? null : new Object[ASCII];
     }
 
     /**
@@ -70,7 +78,7 @@ final class CsvColumn {
      */
     int parsePlain(byte[] bytes, int[] rows, int count, boolean keeps, int[] bounds, int[] others) {
         column.nulls = null;
-        if (!plainFirst) {
+        if (!plainFirst && !hasCharacters) {
             System.arraycopy(rows, 0, others, 0, count);
             return count;
         }
@@ -80,9 +88,29 @@ final class CsvColumn {
             bounds[2 * i] = lacks ? 0 : scanner.start(row, position);
             bounds[2 * i + 1] = lacks ? 0 : end(row);
         }
+        if (hasCharacters) {
+            return setCharacters(bytes, bounds, rows, count, others);
+        }
         return keeps
                 ? values.setPlain(bytes, bounds, rows, count, others)
                 : values.checkPlain(bytes, bounds, rows, count, others);
+    }
+
+    private int setCharacters(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            int start = bounds[2 * i];
+            Object value = isCharacter(bytes, start, bounds[2 * i + 1]) ? ofCharacter[bytes[start]] : null;
+            column.objects[rows[i]] = value;
+            others[left] = rows[i];
+            left += value == null ? 1 : 0;
+        }
+        hasCharacters = left < count;
+        return left;
+    }
+
+    private static boolean isCharacter(byte[] bytes, int start, int end) {
+        return end - start == 1 && bytes[start] >= 0;
     }
 
     /** @param charset null if the whole batch is UTF-8 */
@@ -109,7 +137,8 @@ final class CsvColumn {
         int start = scanner.start(row, position);
         int end = end(row);
         boolean literal = false;
-        if (bytes[start] == quote || !verbatim || charset != null) {
+        boolean asItStands = bytes[start] != quote && verbatim && charset == null;
+        if (!asItStands) {
             field.set(bytes, start, end, scanner.mayHaveEscapes());
             if (charset != null) {
                 field.recode(charset);
@@ -123,6 +152,10 @@ final class CsvColumn {
             column.set(row, null);
         } else {
             values.set(row, bytes, start, end);
+            if (asItStands && ofCharacter != null && isCharacter(bytes, start, end)) {
+                ofCharacter[bytes[start]] = column.objects[row];
+                hasCharacters = true;
+            }
         }
     }
 

@@ -32,6 +32,9 @@ final class PlainTimes {
     private static final long ZERO_DATE = 0x30302D30302D3030L;
 
     private static final long HYPHEN_BYTES = 0x0000FF0000FF0000L;
+    private static final int YEAR_BYTE = 0;
+    private static final int MONTH_BYTE = 3;
+    private static final int DAY_BYTE = 6;
     private static final byte[] COMMON_DAYS = {0, 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
 
     private PlainTimes() {}
@@ -39,8 +42,9 @@ final class PlainTimes {
     /** Whether {@link #date} would read a text, as a day that each year has. That is quicker to tell. */
     static boolean isCommonDate(byte[] bytes, int start, int end) {
         long digits = ByteScan.word(bytes, start + 2) ^ ZERO_DATE;
-        int month = byteOf(digits, 3) * 10 + byteOf(digits, 4);
-        int day = byteOf(digits, 6) * 10 + byteOf(digits, 7);
+        long pairs = pairs(digits);
+        int month = byteOf(pairs, MONTH_BYTE);
+        int day = byteOf(pairs, DAY_BYTE);
         return end - start == DATE_LENGTH
                 && twoDigits(bytes, start) != INVALID
                 && (digits & HYPHEN_BYTES) == 0
@@ -50,18 +54,28 @@ final class PlainTimes {
                 && day <= COMMON_DAYS[month];
     }
 
+    /** Makes each digit of a word the number that it forms with the next one. */
+    private static long pairs(long digits) {
+        return digits * 10 + (digits >>> Byte.SIZE);
+    }
+
     private static int byteOf(long word, int index) {
         return (int) (word >>> Byte.SIZE * index) & 0xFF;
     }
 
     /** Reads 2024-01-31. */
     static LocalDate date(byte[] bytes, int start, int end) {
-        if (end - start != DATE_LENGTH || bytes[start + 4] != '-' || bytes[start + 7] != '-') {
+        if (end - start != DATE_LENGTH) {
             return null;
         }
-        int year = twoDigits(bytes, start) * 100 + twoDigits(bytes, start + 2);
-        int month = twoDigits(bytes, start + 5);
-        int day = twoDigits(bytes, start + 8);
+        long digits = ByteScan.word(bytes, start + 2) ^ ZERO_DATE;
+        if ((digits & HYPHEN_BYTES) != 0 || !PlainNumber.areDigits(digits)) {
+            return null;
+        }
+        long pairs = pairs(digits);
+        int year = twoDigits(bytes, start) * 100 + byteOf(pairs, YEAR_BYTE);
+        int month = byteOf(pairs, MONTH_BYTE);
+        int day = byteOf(pairs, DAY_BYTE);
         if (year < FIRST_KEPT_YEAR || year >= FIRST_KEPT_YEAR + KEPT_YEARS || month > 12 || day > 31) {
             return date(year, month, day);
         }
