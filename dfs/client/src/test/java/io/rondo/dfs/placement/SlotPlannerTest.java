@@ -138,6 +138,14 @@ class SlotPlannerTest {
         }
     }
 
+    /** These seeds give six to eight nodes, of which the heaviest own most slots. */
+    @ParameterizedTest
+    @ValueSource(longs = {261, 489, 2028})
+    void aLeaveFromAFewUnequalNodesMovesLittleMoreThanItMust(long seed) {
+        Random random = new Random(seed);
+        keepsWeightsAndRacks(random, 6 + random.nextInt(115), 1 + random.nextInt(5));
+    }
+
     private static void keepsWeightsAndRacks(Random random, int count, int racks) {
         List<NodeInfo> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -159,10 +167,12 @@ class SlotPlannerTest {
             assertTrue(peak(table) <= MAX_PEAK, "peak/mean " + peak(table));
             assertTrue(racks == 1 || inOneRack(table) <= unavoidable(table), inOneRack(table) + " slots in one rack");
             int moved = moved(before, table);
+            long forced = forcedExchanges(before, table, racks > 1);
             if (racks == 1) {
+                ideal += forced;
                 assertTrue(moved <= MAX_MOVES * Math.ceil(ideal) + count, "moved " + moved + " of " + ideal);
             } else if (unavoidable(before) + unavoidable(table) == 0) {
-                long least = leastMoves(before, table);
+                long least = Math.max(leastMoves(before, table), (long) ideal + forced);
                 assertTrue(moved <= MAX_MOVES * least + count, "moved " + moved + " of at least " + least);
             }
         }
@@ -205,6 +215,48 @@ class SlotPlannerTest {
                 inside += racks.get(more.getKey()).equals(rack.getKey()) ? Math.max(0, more.getValue()) : 0;
             }
             most = Math.max(most, inside + rack.getValue());
+        }
+        return most;
+    }
+
+    /**
+     * A lower bound for the moves beyond filling the places of a node that has left. Heavy nodes own most of those
+     * slots already. If some of them together must gain more places than they can fill, each further one displaces
+     * an owner that remains.
+     */
+    private static long forcedExchanges(SlotTable before, SlotTable after, boolean spreadsRacks) {
+        if (after.nodes().size() > before.nodes().size()) {
+            return 0;
+        }
+        Map<String, Integer> had = places(before, 0, SlotTable.SLOTS);
+        Map<String, Integer> has = places(after, 0, SlotTable.SLOTS);
+        List<NodeInfo> heavy = after.nodes().stream()
+                .filter(node -> has.get(node.id()) > SlotTable.SLOTS / 3)
+                .toList();
+        int[] slotsByTakers = new int[1 << heavy.size()]; // a set of heavy nodes is a bit for each
+        for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
+            List<NodeInfo> kept = before.owners(slot).stream()
+                    .filter(owner -> has.containsKey(owner.id()))
+                    .toList();
+            int takers = 0;
+            for (int i = 0; i < heavy.size() && kept.size() < REPLICAS; i++) {
+                NodeInfo node = heavy.get(i);
+                boolean oneRack = kept.stream().allMatch(owner -> owner.rack().equals(node.rack()));
+                takers |= kept.contains(node) || (spreadsRacks && oneRack) ? 0 : 1 << i;
+            }
+            slotsByTakers[takers]++;
+        }
+        long most = 0;
+        for (int some = 1; some < slotsByTakers.length; some++) {
+            long lacking = 0;
+            for (int i = 0; i < heavy.size(); i++) {
+                String id = heavy.get(i).id();
+                lacking += (some >> i & 1) * (long) (has.get(id) - had.get(id));
+            }
+            for (int takers = 0; takers < slotsByTakers.length; takers++) {
+                lacking -= (takers & some) == 0 ? 0 : slotsByTakers[takers];
+            }
+            most = Math.max(most, lacking);
         }
         return most;
     }
