@@ -44,6 +44,7 @@
     <module>clients/minicluster</module>
     <module>clients/cli</module>
     <module>integrations/jdbc</module>
+    <module>integrations/s3</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
     <module>system-tests</module>
@@ -71,6 +72,7 @@
     <asm.version>9.9.1</asm.version> <!-- must read the class files of the newest Java -->
     <assertj.version>3.12.2</assertj.version>
     <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <brotli.version>0.1.2</brotli.version>
     <commons-cli.version>1.9.0</commons-cli.version>
@@ -236,6 +238,11 @@
         <artifactId>rondo-benchmarks</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- Imported bills of materials; Netty's stands first, so that its version holds for gRPC, ZooKeeper and Hadoop. -->
       <dependency>
         <groupId>io.netty</groupId>
@@ -298,6 +305,71 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sso</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>ssooidc</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>apache5-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.avro</groupId>
@@ -616,6 +688,9 @@
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
             </systemPropertyVariables>
+            <environmentVariables>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <!-- Modules are tested side by side. What a test prints is in target/surefire-reports. -->
             <redirectTestOutputToFile>${rondo.test.quiet}</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>

@@ -102,6 +102,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
       <scope>test</scope>
     </dependency>
