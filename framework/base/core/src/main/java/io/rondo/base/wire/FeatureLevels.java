@@ -23,6 +23,9 @@ public record FeatureLevels(int oldest, int newest) {
      */
     public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 3);
 
+    /** What nearly every request announces. */
+    private static final String OWN = SUPPORTED.announced();
+
     private static final Pattern ANNOUNCED = Pattern.compile("(\\d{1,5})-(\\d{1,5})");
     /** Stands for versions without feature levels. */
     private static final FeatureLevels NONE = new FeatureLevels(0, 0);
@@ -39,6 +42,9 @@ public record FeatureLevels(int oldest, int newest) {
 
     /** Parses {@link #announced}. Null and any other text come from versions without feature levels. */
     public static FeatureLevels parse(String announced) {
+        if (OWN.equals(announced)) {
+            return SUPPORTED;
+        }
         Matcher levels = ANNOUNCED.matcher(announced == null ? "" : announced);
         return levels.matches()
                 ? new FeatureLevels(Integer.parseInt(levels.group(1)), Integer.parseInt(levels.group(2)))

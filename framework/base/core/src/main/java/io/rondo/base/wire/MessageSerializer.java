@@ -12,6 +12,9 @@ abstract class MessageSerializer implements FieldSerializer {
     /** No message of Rondo is nested as deeply. */
     private static final int MAX_DEPTH = 64;
 
+    /** Each nested message has a buffer of its own, and most are short. */
+    private static final int BUFFER_BYTES = 192;
+
     private final String name;
 
     MessageSerializer(String name) {
@@ -39,8 +42,8 @@ abstract class MessageSerializer implements FieldSerializer {
 
     final byte[] encode(Object message, int depth) {
         requireDepth(depth);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes, 512);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(0); // a short message is written in one piece
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
         try {
             writeFields(out, message, depth);
             out.flush();

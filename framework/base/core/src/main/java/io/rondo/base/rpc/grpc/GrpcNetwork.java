@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -80,6 +81,12 @@ public final class GrpcNetwork implements RpcNetwork {
 
     /** How long {@link #close} waits for connections to end. */
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * For a caller that waits. The event loop only collects the reply's bytes, so that the caller is woken once, and
+     * not for headers, message and trailers each.
+     */
+    private static final CallOptions ON_EVENT_LOOP = CallOptions.DEFAULT.withExecutor(Runnable::run);
 
     private final Authentication authentication;
     private final Optional<SslContext> tls;
@@ -132,7 +139,14 @@ public final class GrpcNetwork implements RpcNetwork {
             @Override
             public <Q, A> CompletableFuture<A> call(
                     RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
-                return GrpcNetwork.this.call(peer, method, request, deadline, stamp, CallOptions.DEFAULT);
+                return GrpcNetwork.this.call(
+                        peer,
+                        method,
+                        request,
+                        deadline,
+                        stamp,
+                        CallOptions.DEFAULT,
+                        bytes -> Marshalling.decode(method.reply(), bytes));
             }
 
             @Override
@@ -142,22 +156,21 @@ public final class GrpcNetwork implements RpcNetwork {
 
             @Override
             public <Q, A> A await(RpcMethod<Q, A> method, Q request, Duration deadline, RequestStamp stamp) {
-                CallerThreadExecutor caller = new CallerThreadExecutor();
-                CompletableFuture<A> reply = GrpcNetwork.this.call(
-                        peer, method, request, deadline, stamp, CallOptions.DEFAULT.withExecutor(caller));
-                caller.runUntil(reply);
-                return RpcClient.result(reply);
+                CompletableFuture<byte[]> reply =
+                        GrpcNetwork.this.call(peer, method, request, deadline, stamp, ON_EVENT_LOOP, bytes -> bytes);
+                return Marshalling.decode(method.reply(), RpcClient.result(reply));
             }
         };
     }
 
     private <Q, A> CompletableFuture<A> call(
             Address peer,
-            RpcMethod<Q, A> method,
+            RpcMethod<Q, ?> method,
             Q request,
             Duration deadline,
             RequestStamp stamp,
-            CallOptions options) {
+            CallOptions options,
+            Function<byte[], A> decoder) {
         CompletableFuture<A> reply = new CompletableFuture<>();
         try {
             Metadata headers = new Metadata();
@@ -189,7 +202,7 @@ public final class GrpcNetwork implements RpcNetwork {
             ClientCalls.asyncUnaryCall(
                     channel.newCall(Marshalling.descriptor(method), withDeadline),
                     encoded,
-                    new ReplyObserver<>(reply, method.reply(), peer, trailers));
+                    new ReplyObserver<>(reply, decoder, peer, trailers));
         } catch (RondoException | WireException e) {
             reply.completeExceptionally(RpcFailures.toRondoException(e));
         }
@@ -248,21 +261,22 @@ public final class GrpcNetwork implements RpcNetwork {
                 .build();
     }
 
-    /**
-     * Completes the reply only when the call is over. Until then the caller's thread may have to run tasks of the
-     * call.
-     */
+    /** Completes the reply only when the call is over, since the trailers tell whether it may be read. */
     private static final class ReplyObserver<A> implements StreamObserver<byte[]> {
         private final CompletableFuture<A> reply;
-        private final Class<A> type;
+        private final Function<byte[], A> decoder;
         private final Address peer;
         private final AtomicReference<Metadata> trailers;
         private byte[] value;
 
-        ReplyObserver(CompletableFuture<A> reply, Class<A> type, Address peer, AtomicReference<Metadata> trailers) {
+        ReplyObserver(
+                CompletableFuture<A> reply,
+                Function<byte[], A> decoder,
+                Address peer,
+                AtomicReference<Metadata> trailers) {
             this.trailers = trailers;
             this.reply = reply;
-            this.type = type;
+            this.decoder = decoder;
             this.peer = peer;
         }
 
@@ -283,7 +297,7 @@ public final class GrpcNetwork implements RpcNetwork {
                 return;
             }
             try {
-                reply.complete(Marshalling.decode(type, value));
+                reply.complete(decoder.apply(value));
             } catch (RondoException e) {
                 reply.completeExceptionally(e);
             }
