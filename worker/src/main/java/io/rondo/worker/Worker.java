@@ -30,8 +30,10 @@ import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.commit.OutputActionRunner;
 import io.rondo.worker.commit.StepSupervisor;
+import io.rondo.worker.host.BucketFile;
 import io.rondo.worker.host.ChildJvmTaskRunner;
 import io.rondo.worker.host.InProcessTaskRunner;
+import io.rondo.worker.host.TaskProcesses;
 import io.rondo.worker.host.TaskRunner;
 import io.rondo.worker.log.AttemptLog;
 import io.rondo.worker.log.LogShipper;
@@ -49,6 +51,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,7 +119,11 @@ public final class Worker implements AutoCloseable {
         this.slots = new TaskSlots(settings.slots(), threads);
         this.master = new JobMasterClient(masters, rpc);
         this.outputActions = new OutputActionRunner(
-                master, store, storages, settings.taskUsers().isPresent(), supervisor);
+                master,
+                store,
+                storagesByUser(settings, storages),
+                settings.taskUsers().isPresent(),
+                supervisor);
         this.migrator = new OutputMigrator(bulk, mapOutputs, settings.scratch());
         BulkServer server = closer.add(bulk.serve(settings.bulkBind(), mapOutputs));
         this.bulkAddress = server.address().toString();
@@ -149,6 +156,17 @@ public final class Worker implements AutoCloseable {
         JobMasterClient polled = new JobMasterClient(masters, rpc);
         start("worker-poll", () -> poll(polled));
         start("worker-report", reports::send);
+    }
+
+    /** The storages with which the worker itself acts for the owner of a job. */
+    private static Function<String, Storages> storagesByUser(WorkerSettings settings, Storages own) {
+        Optional<BucketFile> buckets = settings.processes().flatMap(TaskProcesses::buckets);
+        if (buckets.isEmpty()) {
+            return user -> own;
+        }
+        Map<String, Storages> known = new ConcurrentHashMap<>();
+        return user ->
+                known.computeIfAbsent(user, name -> own.limitedTo(buckets.get().grantsOf(name)));
     }
 
     private void start(String name, Runnable loop) {

@@ -11,7 +11,8 @@ public sealed interface FromChild
                 FromChild.Retain,
                 FromChild.Release,
                 FromChild.Find,
-                FromChild.Printed {
+                FromChild.Printed,
+                FromChild.AskGrant {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -32,4 +33,7 @@ public sealed interface FromChild
 
     /** What an attempt has just printed. It is sent at once, since the process may crash. */
     record Printed(AttemptId attempt, byte[] bytes) implements FromChild {}
+
+    /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
+    record AskGrant(long request, String bucket) implements FromChild {}
 }

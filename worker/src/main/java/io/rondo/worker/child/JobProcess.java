@@ -43,6 +43,7 @@ final class JobProcess {
     private final MessagePipe<ToChild, FromChild> pipe;
     private final ToChild.Begin begin;
     private final ParentMapOutputs outputs;
+    private final ParentGrants grants = new ParentGrants(this::send);
     private final Secrets secrets;
     private final FileStore store;
     private final Attempts attempts;
@@ -85,7 +86,7 @@ final class JobProcess {
         this.attempts = new Attempts(new AttemptEnvironment(
                 begin.worker(),
                 store,
-                new Storages(store),
+                begin.asksForGrants() ? new Storages(store).limitedTo(grants) : new Storages(store),
                 new JobMasterClient(cluster, rpc),
                 bulk,
                 outputs,
@@ -114,6 +115,8 @@ final class JobProcess {
             }
         } else if (message instanceof ToChild.Found found) {
             outputs.found(found);
+        } else if (message instanceof ToChild.Granted granted) {
+            grants.answered(granted);
         } else if (message instanceof ToChild.Renew renew) {
             secrets.certificates(PeerRole.TASK).orElseThrow().replace(renew.certificate());
         }

@@ -1,16 +1,19 @@
 package io.rondo.worker.child;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.security.Bundle;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
+import io.rondo.plan.storage.BucketGrant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
-public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew {
+public sealed interface ToChild
+        permits ToChild.Begin, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted {
     /**
      * The first message. The token travels only here, since other users can read the arguments and the environment of a
      * process.
@@ -19,6 +22,7 @@ public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Ru
      * @param memoryBytes for all attempts together
      * @param slots the largest number of concurrent attempts
      * @param certificate takes the place of the token on a cluster with certificates
+     * @param asksForGrants whether buckets are used only as the worker allows
      */
     record Begin(
             String job,
@@ -30,7 +34,8 @@ public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Ru
             long memoryBytes,
             int slots,
             Store store,
-            Optional<Bundle.Text> certificate)
+            Optional<Bundle.Text> certificate,
+            boolean asksForGrants)
             implements ToChild {}
 
     /** How to write to the store. */
@@ -45,6 +50,11 @@ public sealed interface ToChild permits ToChild.Begin, ToChild.Found, ToChild.Ru
 
     /** The answer to {@link FromChild.Find}. */
     record Found(long request, Optional<MapOutputFile> output) implements ToChild {}
+
+    /** The answer to {@link FromChild.AskGrant}: one of the two. */
+    record Granted(long request, Optional<BucketGrant> grant, Optional<Refusal> refusal) implements ToChild {}
+
+    record Refusal(ErrorKind kind, String code, String message) {}
 
     /** A map output in a file of this worker. */
     record MapOutputFile(String file, List<MapOutput.Segment> segments) {

@@ -24,19 +24,23 @@ public final class OutputActionRunner {
 
     private final JobMasterClient master;
     private final FileStore store;
-    private final Storages storages;
+    private final Function<String, Storages> storagesByUser;
 
     private final boolean isolating;
     private final StepSupervisor supervisor;
 
     /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
     public OutputActionRunner(
-            JobMasterClient master, FileStore store, Storages storages, boolean isolating, StepSupervisor supervisor) {
+            JobMasterClient master,
+            FileStore store,
+            Function<String, Storages> storagesByUser,
+            boolean isolating,
+            StepSupervisor supervisor) {
         this.supervisor = supervisor;
         this.isolating = isolating;
         this.master = master;
         this.store = store;
-        this.storages = storages;
+        this.storagesByUser = storagesByUser;
     }
 
     /**
@@ -67,6 +71,7 @@ public final class OutputActionRunner {
     }
 
     private Report ofDirectory(RunOutput work, OutputTarget target, JobSubmission submission) throws IOException {
+        Storages storages = storagesByUser.apply(submission.user());
         if (isolating && storages.output(target.uri()).scheme().equals("file")) {
             return work.action() == OutputAction.CLEAN
                     ? new Report.OutputDone(work.attempt(), "")

@@ -171,7 +171,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                             processes.store().writeQuorum(),
                             processes.store().chunkSize(),
                             processes.store().timeout().toMillis()),
-                    bundle);
+                    bundle,
+                    processes.buckets().isPresent());
             known = ChildProcess.start(processes, user, begin, outputs, timer, log);
             byJob.put(job, known);
         }

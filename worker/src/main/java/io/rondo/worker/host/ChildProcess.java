@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.PrivateFiles;
@@ -9,6 +10,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.storage.BucketGrant;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.child.FromChild;
 import io.rondo.worker.child.MessagePipe;
@@ -47,6 +49,7 @@ final class ChildProcess {
     private final Process process;
     private final MessagePipe<FromChild, ToChild> pipe;
     private final MapOutputRegistry outputs;
+    private final Optional<BucketGrant.Source> grants;
     private final ScheduledExecutorService timer;
     private final LogTail log;
     private final Map<AttemptId, Pending> pending = new ConcurrentHashMap<>();
@@ -66,7 +69,13 @@ final class ChildProcess {
     private record Pending(RunningAttempt attempt, LogSink log, CompletableFuture<Report> end) {}
 
     private ChildProcess(
-            String job, long heapBytes, ProcessGroup group, MapOutputRegistry outputs, ScheduledExecutorService timer) {
+            String job,
+            long heapBytes,
+            ProcessGroup group,
+            MapOutputRegistry outputs,
+            Optional<BucketGrant.Source> grants,
+            ScheduledExecutorService timer) {
+        this.grants = grants;
         this.job = job;
         this.heapBytes = heapBytes;
         this.group = group;
@@ -110,9 +119,15 @@ final class ChildProcess {
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
-        ProcessGroup group = ProcessGroup.start(command, directory, user);
+        ProcessGroup group =
+                ProcessGroup.start(command, directory, user, how.buckets().isPresent());
         ChildProcess child = new ChildProcess(
-                begin.job(), how.heapBytes(), group, new JobMapOutputs(begin.job(), directory, outputs), timer);
+                begin.job(),
+                how.heapBytes(),
+                group,
+                new JobMapOutputs(begin.job(), directory, outputs),
+                how.buckets().map(file -> file.grantsOf(begin.submission().user())),
+                timer);
         DaemonThreads threads = new DaemonThreads("task-process");
         child.lastLog = first;
         threads.newThread(child.log).start();
@@ -247,6 +262,20 @@ final class ChildProcess {
         } else if (message instanceof FromChild.Find find) {
             pipe.write(
                     new ToChild.Found(find.request(), outputs.find(find.map()).map(ToChild.MapOutputFile::of)));
+        } else if (message instanceof FromChild.AskGrant ask) {
+            pipe.write(answer(ask));
+        }
+    }
+
+    private ToChild.Granted answer(FromChild.AskGrant ask) throws IOException {
+        BucketGrant.Source source = grants.orElseThrow(() -> new IOException("it has sent a forged request"));
+        try {
+            return new ToChild.Granted(ask.request(), Optional.of(source.of(ask.bucket())), Optional.empty());
+        } catch (RondoException e) {
+            return new ToChild.Granted(
+                    ask.request(),
+                    Optional.empty(),
+                    Optional.of(new ToChild.Refusal(e.kind(), e.code(), e.getMessage())));
         }
     }
 

@@ -40,7 +40,9 @@ final class ProcessGroup {
         return SETSID.isPresent() && KILL.isPresent();
     }
 
-    static ProcessGroup start(List<String> command, Path directory, Optional<TaskUser> user) throws IOException {
+    /** @param withoutAws whether to withhold the variables that lead to the worker's own credentials for buckets */
+    static ProcessGroup start(List<String> command, Path directory, Optional<TaskUser> user, boolean withoutAws)
+            throws IOException {
         List<String> words = new ArrayList<>();
         if (grouped()) {
             // setsid replaces itself by the command, so the leader's pid is the group's
@@ -48,6 +50,9 @@ final class ProcessGroup {
         }
         words.addAll(user.map(own -> own.command(command)).orElse(command));
         ProcessBuilder process = new ProcessBuilder(words).directory(directory.toFile());
+        if (withoutAws) {
+            process.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
+        }
         if (user.isPresent()) {
             TaskUser.restrictEnvironment(process);
             process.environment().put("HOME", directory.toString());

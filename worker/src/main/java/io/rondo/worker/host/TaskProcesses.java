@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param store settings for writing to the store
  * @param secrets the worker's; a process gets only the credential of its job
  * @param users empty to run jobs as the worker's user
+ * @param buckets empty if jobs may use the worker's own credentials for buckets
  */
 public record TaskProcesses(
         long heapBytes,
@@ -27,7 +28,8 @@ public record TaskProcesses(
         List<Address> cluster,
         StoreSettings store,
         Secrets secrets,
-        Optional<TaskUsers> users) {
+        Optional<TaskUsers> users,
+        Optional<BucketFile> buckets) {
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(60);
 
     /**
@@ -39,6 +41,8 @@ public record TaskProcesses(
         if (heap == 0) {
             heap = Runtime.getRuntime().maxMemory();
         }
+        boolean certified = secrets.certificates(PeerRole.WORKER).isPresent();
+        String users = settings.text(SettingKey.TASK_USERS);
         return new TaskProcesses(
                 heap,
                 Stream.concat(JvmFlags.forHeapOf(heap >> 20).stream(), JvmFlags.ofEveryChild().stream())
@@ -50,9 +54,8 @@ public record TaskProcesses(
                         settings.bytes(SettingKey.CHUNK_SIZE),
                         STORE_TIMEOUT),
                 secrets,
-                TaskUsers.of(
-                        settings.text(SettingKey.TASK_USERS),
-                        secrets.certificates(PeerRole.WORKER).isPresent()));
+                TaskUsers.of(users, certified),
+                BucketFile.of(settings.text(SettingKey.BUCKETS), certified || !users.isEmpty()));
     }
 
     public TaskProcesses {

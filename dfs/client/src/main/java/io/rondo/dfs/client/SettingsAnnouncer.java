@@ -69,7 +69,7 @@ public final class SettingsAnnouncer implements AutoCloseable {
                     REPAIR_RATE,
                     SCRUB_RATE,
                     TRASH_INTERVAL -> role == PeerRole.STORAGE;
-            case TASK_USERS, SLOTS, WORKER_MEMORY, DRAIN_TIMEOUT, TASK_HEAP -> role == PeerRole.WORKER;
+            case TASK_USERS, BUCKETS, SLOTS, WORKER_MEMORY, DRAIN_TIMEOUT, TASK_HEAP -> role == PeerRole.WORKER;
             case MAX_ATTEMPTS, WORKER_TIMEOUT, KEEP_JOBS, HISTORY -> role == PeerRole.MASTER;
             case RUN_DIRECTORY -> false;
             default -> !Settings.isOfJobs(key);

@@ -4,9 +4,13 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.engine.storage.LocalStorage;
+import io.rondo.plan.storage.BucketGrant;
+import io.rondo.plan.storage.BucketGrants;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,6 +58,34 @@ public final class Storages {
                 .filter(storage -> storage.scheme().equals(scheme))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /**
+     * These storages for a job that must not use this process's credentials: buckets are reached only by the grants.
+     */
+    public Storages limitedTo(BucketGrant.Source grants) {
+        return localAnd(scheme -> {
+            Storage own = byScheme.computeIfAbsent(scheme, others);
+            return own instanceof BucketStorage ? bucketGrants().storage(scheme, grants) : own;
+        });
+    }
+
+    /** Loads the integration for buckets. */
+    public static BucketGrants bucketGrants() {
+        return Buckets.GRANTS.orElseThrow(() -> RondoException.user(
+                "unknown-scheme", "This installation lacks rondo-s3, the integration for buckets."));
+    }
+
+    private static final class Buckets {
+        static final Optional<BucketGrants> GRANTS = service(BucketGrants.class, "s3");
+    }
+
+    /** From the class path, or else from the integration of a scheme. */
+    private static <T> Optional<T> service(Class<T> type, String scheme) {
+        return ServiceLoader.load(type, Storages.class.getClassLoader())
+                .findFirst()
+                .or(() -> Integrations.installed().providers(type, scheme).stream()
+                        .findFirst());
     }
 
     private void add(Storage storage) {

@@ -30,6 +30,11 @@ public enum SettingKey {
             SettingRule.USER_IDS,
             "Unused system user ids, such as 70000-70999, of which each running job on a worker gets one;"
                     + " if empty, jobs run as the worker's user."),
+    BUCKETS(
+            "rondo.buckets",
+            "",
+            SettingRule.TEXT,
+            "A worker's file that says who may use which bucket; without it, a worker with a certificate or task users allows none."),
     DATA_PORT(
             "rondo.data-port",
             "0",

@@ -1,0 +1,16 @@
+package io.rondo.plan.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Makes and uses {@link BucketGrant}s. A service of the integration for buckets. Thread-safe. */
+public interface BucketGrants {
+    /** A storage that takes endpoints, regions and keys from the grants, and nothing from its surroundings. */
+    BucketStorage storage(String scheme, BucketGrant.Source grants);
+
+    /** A grant with the present key of a profile in this process's files for AWS. */
+    BucketGrant ofProfile(String endpoint, String region, String profile) throws IOException;
+
+    /** A grant with the present key of the default profile in a file of credentials. */
+    BucketGrant ofFile(String endpoint, String region, Path file) throws IOException;
+}
