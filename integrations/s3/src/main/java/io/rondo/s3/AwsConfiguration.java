@@ -1,0 +1,116 @@
+package io.rondo.s3;
+
+import io.rondo.base.error.RondoException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.profiles.ProfileFile;
+
+/** Finds the endpoint and the region as AWS's own command does. The SDK's system properties come first. */
+record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> environment, ProfileFile profiles) {
+    private static final List<String> PROPERTIES = List.of(
+            "aws.endpointUrlS3",
+            "aws.endpointUrl",
+            "aws.region",
+            "aws.profile",
+            "aws.configFile",
+            "aws.sharedCredentialsFile",
+            "aws.accessKeyId");
+
+    /** By the values of {@link #PROPERTIES}, which an application may change between jobs. */
+    private static final Map<List<String>, Access> KNOWN = new ConcurrentHashMap<>();
+
+    static Access ofThisProcess() {
+        return KNOWN.computeIfAbsent(
+                PROPERTIES.stream().map(name -> System.getProperty(name, "")).toList(), values -> {
+                    var configuration = new AwsConfiguration(System::getProperty, System::getenv, readProfiles());
+                    return new Access(
+                            configuration.endpoint(),
+                            configuration.region(),
+                            DefaultCredentialsProvider.builder()
+                                    .profileName(configuration.profileName())
+                                    .build());
+                });
+    }
+
+    private static ProfileFile readProfiles() {
+        try {
+            return ProfileFile.defaultProfileFile();
+        } catch (RuntimeException e) { // its message may quote a key
+            throw unusable("AWS's file of profiles or of credentials cannot be read. Check ~/.aws/config and"
+                    + " ~/.aws/credentials, or the files that AWS_CONFIG_FILE and AWS_SHARED_CREDENTIALS_FILE name.");
+        }
+    }
+
+    Optional<URI> endpoint() {
+        requireProfile();
+        return first(
+                        properties.apply("aws.endpointUrlS3"),
+                        properties.apply("aws.endpointUrl"),
+                        environment.apply("AWS_ENDPOINT_URL_S3"),
+                        environment.apply("AWS_ENDPOINT_URL"),
+                        profiles.getSection("services", Objects.requireNonNullElse(ofProfile("services"), ""))
+                                .flatMap(services -> services.property("s3.endpoint_url"))
+                                .orElse(null),
+                        ofProfile("endpoint_url"))
+                .map(AwsConfiguration::url);
+    }
+
+    Optional<String> region() {
+        return first(
+                properties.apply("aws.region"),
+                environment.apply("AWS_REGION"),
+                environment.apply("AWS_DEFAULT_REGION"),
+                ofProfile("region"));
+    }
+
+    private String profileName() {
+        return first(properties.apply("aws.profile"), environment.apply("AWS_PROFILE"))
+                .orElse("default");
+    }
+
+    /** A misspelt profile must not send the job to Amazon with whatever other credentials there are. */
+    private void requireProfile() {
+        String name = profileName();
+        if (!name.equals("default") && profiles.profile(name).isEmpty()) {
+            throw unusable("There is no AWS profile " + name + ". Correct AWS_PROFILE, or add it to ~/.aws/config.");
+        }
+    }
+
+    private String ofProfile(String property) {
+        return profiles.profile(profileName())
+                .flatMap(profile -> profile.property(property))
+                .orElse(null);
+    }
+
+    private static Optional<String> first(String... values) {
+        return Stream.of(values)
+                .filter(value -> value != null && !value.isBlank())
+                .map(String::strip)
+                .findFirst();
+    }
+
+    private static URI url(String text) {
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null && url.getUserInfo() == null && text.matches("(?i)https?://.*")) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Refused below, without the text, which may hold a key.
+        }
+        throw unusable("The endpoint for buckets is not a URL such as https://HOST or http://HOST:PORT. Correct"
+                + " AWS_ENDPOINT_URL, or endpoint_url in the AWS profile.");
+    }
+
+    private static RondoException unusable(String message) {
+        return RondoException.user("bucket-settings-unusable", message);
+    }
+}

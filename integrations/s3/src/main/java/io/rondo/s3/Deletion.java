@@ -1,0 +1,59 @@
+package io.rondo.s3;
+
+import java.io.IOException;
+import java.util.List;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Deletes objects of one bucket, many with each request. */
+final class Deletion {
+    private static final int KEYS_A_REQUEST = 1000;
+
+    private final Location bucket;
+    private final Server server;
+
+    Deletion(Location bucket) {
+        this.bucket = bucket;
+        this.server = Server.of(bucket);
+    }
+
+    void delete(List<String> keys) throws IOException {
+        for (int from = 0; from < keys.size(); from += KEYS_A_REQUEST) {
+            deleteTogether(keys.subList(from, Math.min(keys.size(), from + KEYS_A_REQUEST)));
+        }
+    }
+
+    private void deleteTogether(List<String> keys) throws IOException {
+        List<ObjectIdentifier> objects = keys.stream()
+                .map(key -> ObjectIdentifier.builder().key(key).build())
+                .toList();
+        DeleteObjectsRequest request = DeleteObjectsRequest.builder()
+                .bucket(bucket.bucket())
+                .delete(delete -> delete.objects(objects).quiet(true))
+                .build();
+        List<S3Error> errors = server.ask(
+                bucket.withKey(keys.get(0)),
+                "deleted",
+                client -> client.deleteObjects(request).errors());
+        // The answer is 200 also if keys remain. Alone, each is tried again, or refused with its reason.
+        for (S3Error error : errors) {
+            deleteAlone(error.key());
+        }
+    }
+
+    private void deleteAlone(String key) throws IOException {
+        server.ask(bucket.withKey(key), "deleted", client -> {
+            try {
+                return client.deleteObject(
+                        request -> request.bucket(bucket.bucket()).key(key));
+            } catch (S3Exception e) {
+                if (Refusals.isMissing(e)) {
+                    return null;
+                }
+                throw e;
+            }
+        });
+    }
+}

@@ -1,0 +1,132 @@
+package io.rondo.s3;
+
+import io.rondo.plan.storage.Storage.Entry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Shows the keys at a location as files and directories. */
+final class Listing {
+    private static final int MAX_KEY_BYTES = 1024;
+
+    /** Answers to a prefix that no key can have, such as a list of several URIs. */
+    private static final Set<String> IMPOSSIBLE_NAME =
+            Set.of("KeyTooLongError", "XMinioInvalidObjectName", "XMinioInvalidResourceName");
+
+    private final Location location;
+    private final Server server;
+
+    Listing(Location location) {
+        this.location = location;
+        this.server = Server.of(location);
+    }
+
+    Optional<Entry> stat() throws IOException {
+        String key = location.key();
+        if (key.getBytes(StandardCharsets.UTF_8).length > MAX_KEY_BYTES) {
+            return Optional.empty();
+        } else if (key.equals(location.prefix())) {
+            return asDirectory();
+        }
+        return server.ask(location, "read", client -> {
+            try {
+                HeadObjectResponse head = client.headObject(
+                        request -> request.bucket(location.bucket()).key(key));
+                Entry file = new Entry(location.toString(), false, head.contentLength(), ETags.bare(head.eTag()));
+                // Some tools mark a directory by an empty object of its name.
+                return file.length() > 0 ? Optional.of(file) : asDirectory().or(() -> Optional.of(file));
+            } catch (S3Exception e) {
+                if (Refusals.isTemporary(e)) {
+                    throw e;
+                }
+                // The answer to a HEAD gives no reason, and a listing's does. A policy may also allow only the prefix.
+                Optional<Entry> directory = asDirectory();
+                if (directory.isEmpty() && e.statusCode() != 404 && e.statusCode() != 400) {
+                    throw e;
+                }
+                return directory;
+            }
+        });
+    }
+
+    private Optional<Entry> asDirectory() throws IOException {
+        boolean exists = server.ask(location, "read", client -> {
+            try {
+                ListObjectsV2Response page =
+                        whole(client.listObjectsV2(request().maxKeys(1).build()));
+                return location.key().isEmpty() || !page.contents().isEmpty() || page.isTruncated();
+            } catch (S3Exception e) {
+                if (IMPOSSIBLE_NAME.contains(Refusals.code(e))) {
+                    return false;
+                }
+                throw e;
+            }
+        });
+        return exists ? Optional.of(directory(location.prefix())) : Optional.empty();
+    }
+
+    List<Entry> children() throws IOException {
+        return entries("/");
+    }
+
+    List<Entry> tree() throws IOException {
+        return entries(null);
+    }
+
+    private List<Entry> entries(String delimiter) throws IOException {
+        List<Entry> entries = new ArrayList<>();
+        Set<String> directories = new HashSet<>();
+        String token = null;
+        do {
+            ListObjectsV2Request request =
+                    request().delimiter(delimiter).continuationToken(token).build();
+            ListObjectsV2Response page = server.ask(location, "listed", client -> whole(client.listObjectsV2(request)));
+            for (var object : page.contents()) {
+                if (!object.key().endsWith("/")) { // else it marks a directory
+                    String uri = location.withKey(object.key()).toString();
+                    entries.add(new Entry(uri, false, object.size(), ETags.bare(object.eTag())));
+                }
+            }
+            for (var common : page.commonPrefixes()) {
+                Entry directory = directory(common.prefix());
+                if (directories.add(directory.uri())) {
+                    entries.add(directory);
+                }
+            }
+            token = page.isTruncated() ? page.nextContinuationToken() : null;
+        } while (token != null);
+        entries.removeIf(entry -> !entry.directory() && entry.length() == 0 && directories.contains(entry.uri()));
+        entries.sort(Comparator.comparing(Entry::uri));
+        return entries;
+    }
+
+    /** The SDK takes any XML for a page, also an error within a 200, which would end the listing early. */
+    private static ListObjectsV2Response whole(ListObjectsV2Response page) throws IOException {
+        if (page.isTruncated() == null || (page.isTruncated() && page.nextContinuationToken() == null)) {
+            throw new IOException("an answer that is no page of a listing");
+        }
+        return page;
+    }
+
+    /** XML cannot hold all characters of a key. */
+    private ListObjectsV2Request.Builder request() {
+        return ListObjectsV2Request.builder()
+                .bucket(location.bucket())
+                .prefix(location.prefix())
+                .encodingType(EncodingType.URL);
+    }
+
+    private Entry directory(String prefix) {
+        return new Entry(location.directory(prefix).toString(), true, 0, "");
+    }
+}

@@ -1,0 +1,156 @@
+package io.rondo.s3;
+
+import io.rondo.base.error.RondoException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Words a server's errors. Their own text is neither shown nor kept as a cause, since it may quote a key. */
+final class Refusals {
+    private static final Set<String> TEMPORARY = Set.of(
+            "SlowDown",
+            "InternalError",
+            "ServiceUnavailable",
+            "RequestTimeout",
+            "IncompleteBody",
+            "BadDigest",
+            "OperationAborted",
+            "ConditionalRequestConflict");
+    private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([\\w-]+)'");
+
+    private Refusals() {}
+
+    /** Empty for the answer to a HEAD, which has no body. */
+    static String code(S3Exception e) {
+        return e.awsErrorDetails() == null
+                ? ""
+                : Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "");
+    }
+
+    static boolean isTemporary(String code) {
+        return TEMPORARY.contains(code);
+    }
+
+    static boolean isTemporary(S3Exception e) {
+        int status = e.statusCode();
+        return isTemporary(code(e)) || status == 408 || status == 429 || (status >= 500 && status != 501);
+    }
+
+    /** Whether the key or the upload is missing, rather than the bucket. */
+    static boolean isMissing(S3Exception e) {
+        return e.statusCode() == 404 && !code(e).equals("NoSuchBucket");
+    }
+
+    /** Whether nothing speaks HTTP at the endpoint. */
+    static boolean isSilence(Exception failure) {
+        return causes(failure)
+                .anyMatch(cause -> cause instanceof ConnectException
+                        || cause instanceof UnknownHostException
+                        || cause instanceof NoRouteToHostException
+                        || cause instanceof SocketTimeoutException
+                        || cause instanceof SSLException);
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    }
+
+    static String reason(Exception failure) {
+        if (failure instanceof S3Exception answer) {
+            return ("HTTP " + answer.statusCode() + " " + code(answer)).strip();
+        }
+        Throwable root = causes(failure).reduce((outer, inner) -> inner).orElseThrow();
+        return root instanceof UnknownHostException
+                ? "unknown host"
+                : Objects.requireNonNullElse(root.getMessage(), root.getClass().getSimpleName());
+    }
+
+    static RondoException unreachable(Exception failure, Access access, Location location, String verb) {
+        return RondoException.user(
+                "bucket-unreachable",
+                location + " cannot be " + verb + ": " + access.server() + " does not answer (" + reason(failure)
+                        + "). Check AWS_ENDPOINT_URL and the network.");
+    }
+
+    static RondoException noCredentials(Access access) {
+        return RondoException.user(
+                "bucket-credentials-missing",
+                "There are no credentials for " + access.server() + ". Set AWS_ACCESS_KEY_ID and"
+                        + " AWS_SECRET_ACCESS_KEY, or name a profile in AWS_PROFILE and sign in if it needs that.");
+    }
+
+    static RondoException of(S3Exception e, Access access, Location location, String verb) {
+        String start = location + " cannot be " + verb + ": ";
+        String server = access.server();
+        String code = code(e);
+        if (code.equals("NoSuchBucket")) {
+            return RondoException.user(
+                    "no-such-bucket",
+                    start + "there is no bucket " + location.bucket() + " at " + server
+                            + ". Check its name and AWS_ENDPOINT_URL.");
+        } else if (code.equals("RequestTimeTooSkewed")) {
+            return RondoException.user(
+                    "bucket-clock-skew",
+                    start + "this machine's clock is too far from that of " + server
+                            + header(e, "Date")
+                                    .map(date -> ", where it is " + date)
+                                    .orElse("")
+                            + ". Set the clock.");
+        } else if (isWrongRegion(e)) {
+            return RondoException.user(
+                    "bucket-wrong-region",
+                    start + "the bucket is not in the region " + access.region().orElse("us-east-1")
+                            + ". Set AWS_REGION to " + rightRegion(e).orElse("its region") + ".");
+        }
+        String wrongKey =
+                switch (code) {
+                    case "InvalidAccessKeyId" -> " does not know the access key. Check AWS_ACCESS_KEY_ID";
+                    case "SignatureDoesNotMatch" -> " says that the secret key is wrong. Check AWS_SECRET_ACCESS_KEY";
+                    case "ExpiredToken", "InvalidToken", "InvalidTokenId", "TokenRefreshRequired" ->
+                        " says that the session has expired or is not valid. Renew AWS_SESSION_TOKEN";
+                    default -> null;
+                };
+        if (wrongKey != null) {
+            return RondoException.user("bucket-credentials-wrong", start + server + wrongKey + " or the profile.");
+        } else if (code.equals("InvalidObjectState")) {
+            return RondoException.user("bucket-refused", start + "it is archived. Restore it first.");
+        } else if (e.statusCode() == 403 || e.statusCode() == 401) {
+            return RondoException.user(
+                    "access-denied",
+                    start + server + " denies access. Check the bucket's policy, and whose credentials are in use.");
+        }
+        return RondoException.user(
+                "bucket-refused",
+                start + server + " answers " + reason(e) + ". Check the path, and that this is a server for S3.");
+    }
+
+    private static boolean isWrongRegion(S3Exception e) {
+        return e.statusCode() == 301
+                || Set.of("AuthorizationHeaderMalformed", "IllegalLocationConstraintException", "InvalidRegion")
+                        .contains(code(e));
+    }
+
+    private static Optional<String> rightRegion(S3Exception e) {
+        return header(e, "x-amz-bucket-region")
+                .or(() -> EXPECTED_REGION
+                        .matcher(String.valueOf(e.getMessage()))
+                        .results()
+                        .findFirst()
+                        .map((MatchResult found) -> found.group(1)));
+    }
+
+    private static Optional<String> header(S3Exception e, String name) {
+        return Optional.ofNullable(e.awsErrorDetails())
+                .map(details -> details.sdkHttpResponse())
+                .flatMap(response -> response.firstMatchingHeader(name));
+    }
+}

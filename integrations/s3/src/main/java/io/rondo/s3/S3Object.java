@@ -1,0 +1,158 @@
+package io.rondo.s3;
+
+import io.rondo.plan.storage.BucketStorage.Content;
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.Optional;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Reads and writes one object. */
+final class S3Object {
+    private static final int PRECONDITION_FAILED = 412;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+
+    private final Location location;
+    private final Server server;
+
+    S3Object(Location location) {
+        this.location = location;
+        this.server = Server.of(location);
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Whole(byte[] bytes, String identity) implements Content {}
+
+    Optional<Content> get() throws IOException {
+        return server.ask(location, "read", client -> {
+            try (var body = client.getObject(
+                    request -> request.bucket(location.bucket()).key(location.key()))) {
+                return Optional.of(new Whole(
+                        body.readAllBytes(), ETags.bare(body.response().eTag())));
+            } catch (S3Exception e) {
+                if (Refusals.isMissing(e)) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** Fills the first {@code length} bytes of {@code target}, or throws if the object has lost that identity. */
+    void read(String identity, long position, byte[] target, int length) throws IOException {
+        RangeRead range = new RangeRead(identity, position, target, length);
+        while (range.filled < length) {
+            if (!server.insist(location, "read", range::advance)) {
+                throw new IOException("the input " + location + " was replaced after the job was submitted");
+            }
+        }
+    }
+
+    /** Goes on where a body was cut. */
+    private final class RangeRead {
+        private final String identity;
+        private final long start;
+        private final byte[] target;
+        private final int length;
+        private int filled;
+
+        RangeRead(String identity, long start, byte[] target, int length) {
+            this.identity = identity;
+            this.start = start;
+            this.target = target;
+            this.length = length;
+        }
+
+        /** Gets at least one more byte. Returns false if the object was replaced or deleted. */
+        boolean advance(S3Client client) throws IOException {
+            int before = filled;
+            long from = start + filled;
+            try (ResponseInputStream<GetObjectResponse> body =
+                    client.getObject(request -> request.bucket(location.bucket())
+                            .key(location.key())
+                            .ifMatch(identity.isEmpty() ? null : ETags.quoted(identity))
+                            .range("bytes=" + from + "-" + (start + length - 1)))) {
+                try {
+                    return copy(body, from);
+                } finally {
+                    if (filled < length) {
+                        body.abort(); // closing would read the rest
+                    }
+                }
+            } catch (S3Exception e) {
+                int status = e.statusCode();
+                if (status == PRECONDITION_FAILED || status == RANGE_NOT_SATISFIABLE || Refusals.isMissing(e)) {
+                    return false;
+                }
+                throw e;
+            } catch (IOException e) {
+                if (filled == before) {
+                    throw e;
+                }
+                return true;
+            }
+        }
+
+        /** Trusts no server to obey the condition and the range. */
+        private boolean copy(ResponseInputStream<GetObjectResponse> body, long from) throws IOException {
+            GetObjectResponse response = body.response();
+            String tag = ETags.bare(response.eTag());
+            if (!tag.isEmpty() && !identity.isEmpty() && !tag.equals(identity)) {
+                return false;
+            }
+            boolean asked = response.contentRange() == null
+                    ? from == 0 && !tag.isEmpty()
+                    : response.contentRange().startsWith("bytes " + from + "-");
+            if (!asked) {
+                throw new IOException("an answer that is not the range that was asked for");
+            }
+            while (filled < length) {
+                int read = body.read(target, filled, length - filled);
+                if (read < 0) {
+                    throw new EOFException("an answer that ends early");
+                }
+                filled += read;
+            }
+            return true;
+        }
+    }
+
+    void put(PartBuffer content) throws IOException {
+        PutObjectRequest request = putting(content).build();
+        server.ask(location, "written", client -> client.putObject(request, content.body()));
+    }
+
+    boolean putIfAbsent(PartBuffer content) throws IOException {
+        return putIf(putting(content).ifNoneMatch("*").build(), content);
+    }
+
+    boolean putIfMatch(String identity, PartBuffer content) throws IOException {
+        // MinIO would create a missing object in spite of the condition.
+        return new Listing(location).stat().filter(entry -> !entry.directory()).isPresent()
+                && putIf(putting(content).ifMatch(ETags.quoted(identity)).build(), content);
+    }
+
+    private boolean putIf(PutObjectRequest request, PartBuffer content) throws IOException {
+        return server.ask(location, "written", client -> {
+            try {
+                client.putObject(request, content.body());
+                return true;
+            } catch (S3Exception e) {
+                if (e.statusCode() == PRECONDITION_FAILED || (request.ifMatch() != null && Refusals.isMissing(e))) {
+                    return false;
+                }
+                throw e;
+            }
+        });
+    }
+
+    private PutObjectRequest.Builder putting(PartBuffer content) {
+        return PutObjectRequest.builder()
+                .bucket(location.bucket())
+                .key(location.key())
+                .contentMD5(content.md5());
+    }
+}

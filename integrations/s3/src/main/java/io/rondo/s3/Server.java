@@ -1,0 +1,124 @@
+package io.rondo.s3;
+
+import io.rondo.base.error.RondoException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Sends requests with one {@link Access}, repeats them while they may yet succeed, and words their failure. */
+final class Server {
+    private static final SdkHttpClient HTTP = Apache5HttpClient.builder()
+            .maxConnections(256)
+            .connectionTimeout(Duration.ofSeconds(5))
+            .socketTimeout(Duration.ofSeconds(30))
+            .build();
+
+    private static final Map<Access, Server> KNOWN = new ConcurrentHashMap<>();
+
+    /** It may be sent several times. */
+    interface Request<T> {
+        T send(S3Client client) throws IOException;
+    }
+
+    private final Access access;
+    private final S3Client client;
+    private volatile boolean hasAnswered;
+
+    static Server of(Location location) {
+        return KNOWN.computeIfAbsent(Access.to(location.bucket()), Server::new);
+    }
+
+    private Server(Access access) {
+        this.access = access;
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClient(HTTP)
+                .credentialsProvider(this::credentials)
+                .region(access.region().map(Region::of).orElse(Region.US_EAST_1))
+                .crossRegionAccessEnabled(isAmazon() && access.region().isEmpty())
+                // Other servers lack the SDK's newer checksums and its chunked bodies. All know Content-MD5.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .addPlugin(LegacyMd5Plugin.create())
+                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry()));
+        access.endpoint()
+                .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
+        this.client = builder.build();
+    }
+
+    private AwsCredentials credentials() {
+        try {
+            return access.credentials().resolveCredentials();
+        } catch (SdkException | IllegalStateException | IllegalArgumentException e) {
+            throw Refusals.noCredentials(
+                    access); // without the cause, which may quote what a credential process printed
+        }
+    }
+
+    boolean isAmazon() {
+        return access.endpoint().isEmpty();
+    }
+
+    /**
+     * For a request that may be a command's first. If the server has never answered, the endpoint is probably wrong,
+     * and the user is soon told.
+     *
+     * @param verb completes "cannot be", such as "listed"
+     */
+    <T> T ask(Location location, String verb, Request<T> request) throws IOException {
+        return send(location, verb, request, true);
+    }
+
+    /** For a request of a running job, whose endpoint is known to be right. */
+    <T> T insist(Location location, String verb, Request<T> request) throws IOException {
+        return send(location, verb, request, false);
+    }
+
+    private <T> T send(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+        Patience patience = new Patience();
+        while (true) {
+            try {
+                T result = request.send(client);
+                hasAnswered = true;
+                return result;
+            } catch (SdkException | IOException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new InterruptedIOException("interrupted while " + location + " was " + verb);
+                }
+                for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                    if (cause instanceof RondoException worded) {
+                        throw worded;
+                    }
+                }
+                if (e instanceof S3Exception answer) {
+                    hasAnswered = true;
+                    if (!Refusals.isTemporary(answer)) {
+                        throw Refusals.of(answer, access, location, verb);
+                    }
+                }
+                if (mayBeFirst && !hasAnswered && Refusals.isSilence(e) && patience.hasLasted(Patience.AT_FIRST)) {
+                    throw Refusals.unreachable(e, access, location, verb);
+                }
+                if (patience.hasLasted(Patience.LONGEST)) {
+                    throw new IOException(location + " cannot be " + verb + ": " + access.server() + " has failed for "
+                            + Patience.LONGEST.toMinutes() + " minutes, at last with " + Refusals.reason(e));
+                }
+                patience.pause();
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.rondo.s3;
+
+import io.rondo.plan.storage.BucketStorage.Upload;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ListMultipartUploadsRequest;
+import software.amazon.awssdk.services.s3.model.ListMultipartUploadsResponse;
+import software.amazon.awssdk.services.s3.model.ListPartsRequest;
+import software.amazon.awssdk.services.s3.model.ListPartsResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
+
+/** The requests of multipart uploads at a location. */
+final class Uploads {
+    private final Location location;
+    private final Server server;
+
+    Uploads(Location location) {
+        this.location = location;
+        this.server = Server.of(location);
+    }
+
+    /** Returns the upload's id. A try whose answer is lost leaves an empty upload, which a listing finds. */
+    String begin() throws IOException {
+        return server.insist(
+                location,
+                "written",
+                client -> present(client.createMultipartUpload(
+                                request -> request.bucket(location.bucket()).key(location.key()))
+                        .uploadId()));
+    }
+
+    /** Returns the part's ETag. Numbers begin at 1. */
+    String send(String id, int number, PartBuffer part) throws IOException {
+        UploadPartRequest request = UploadPartRequest.builder()
+                .bucket(location.bucket())
+                .key(location.key())
+                .uploadId(id)
+                .partNumber(number)
+                .contentMD5(part.md5())
+                .build();
+        return whilePending(client -> ETags.bare(
+                        present(client.uploadPart(request, part.body()).eTag())))
+                .orElseThrow(() -> new IOException("the upload of " + location + " was aborted while it was written"));
+    }
+
+    Optional<List<String>> parts(String id) throws IOException {
+        SortedMap<Integer, String> tags = new TreeMap<>();
+        Integer marker = null;
+        do {
+            ListPartsRequest request = ListPartsRequest.builder()
+                    .bucket(location.bucket())
+                    .key(location.key())
+                    .uploadId(id)
+                    .partNumberMarker(marker)
+                    .build();
+            Optional<ListPartsResponse> page = whilePending(client -> {
+                ListPartsResponse answer = client.listParts(request);
+                present(answer.isTruncated());
+                return answer;
+            });
+            if (page.isEmpty()) {
+                return Optional.empty();
+            }
+            page.get().parts().forEach(part -> tags.put(part.partNumber(), ETags.bare(part.eTag())));
+            marker = page.get().isTruncated() ? tags.lastKey() : null;
+        } while (marker != null);
+        return Optional.of(List.copyOf(tags.values()));
+    }
+
+    boolean complete(String id, List<String> tags) throws IOException {
+        List<CompletedPart> parts = new ArrayList<>();
+        for (String tag : tags) {
+            parts.add(CompletedPart.builder()
+                    .partNumber(parts.size() + 1)
+                    .eTag(ETags.quoted(tag))
+                    .build());
+        }
+        return whilePending(client -> client.completeMultipartUpload(request -> request.bucket(location.bucket())
+                        .key(location.key())
+                        .uploadId(id)
+                        .multipartUpload(upload -> upload.parts(parts))))
+                .isPresent();
+    }
+
+    void abort(String id) throws IOException {
+        whilePending(client -> client.abortMultipartUpload(
+                request -> request.bucket(location.bucket()).key(location.key()).uploadId(id)));
+    }
+
+    /** Empty if the upload is not pending. */
+    private <T> Optional<T> whilePending(Server.Request<T> request) throws IOException {
+        return server.insist(location, "written", client -> {
+            try {
+                return Optional.of(request.send(client));
+            } catch (S3Exception e) {
+                if (Refusals.isMissing(e) || Refusals.code(e).equals("NoSuchUpload")) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    List<Upload> pendingBelow() throws IOException {
+        List<Upload> uploads = pending(location.prefix());
+        // MinIO finds uploads only by their whole key, or without any prefix.
+        return uploads.isEmpty() && !server.isAmazon() ? pending(null) : uploads;
+    }
+
+    private List<Upload> pending(String prefix) throws IOException {
+        Set<Upload> uploads = new LinkedHashSet<>();
+        ListMultipartUploadsRequest next = ListMultipartUploadsRequest.builder()
+                .bucket(location.bucket())
+                .prefix(prefix)
+                .build();
+        while (true) {
+            ListMultipartUploadsRequest request = next;
+            ListMultipartUploadsResponse page = server.ask(location, "listed", client -> {
+                ListMultipartUploadsResponse answer = client.listMultipartUploads(request);
+                present(answer.isTruncated());
+                return answer;
+            });
+            page.uploads().stream()
+                    .filter(upload -> upload.key().startsWith(location.prefix()))
+                    .forEach(upload -> uploads.add(
+                            new Upload(location.withKey(upload.key()).toString(), upload.uploadId())));
+            if (!page.isTruncated()) {
+                return uploads.stream()
+                        .sorted(Comparator.comparing(Upload::uri))
+                        .toList();
+            }
+            next = request.toBuilder()
+                    .keyMarker(page.nextKeyMarker())
+                    .uploadIdMarker(page.nextUploadIdMarker())
+                    .build();
+            if (Objects.equals(next, request)) {
+                throw new IOException("the server repeats a page of the uploads in " + location);
+            }
+        }
+    }
+
+    /** The SDK leaves a field empty if the answer is an error within a 200. */
+    private static <T> T present(T field) throws IOException {
+        if (field == null) {
+            throw new IOException("an answer that lacks what was asked for");
+        }
+        return field;
+    }
+}
