@@ -54,7 +54,11 @@ final class JobShutdownHook implements AutoCloseable {
 
     /** @param clean removes temporary files of the command, after its jobs have ended */
     synchronized void cleansUp(Runnable clean) {
-        cleaning = clean;
+        Runnable earlier = cleaning;
+        cleaning = () -> {
+            earlier.run();
+            clean.run();
+        };
     }
 
     /** Says that the end of a job is not the end of the command. */

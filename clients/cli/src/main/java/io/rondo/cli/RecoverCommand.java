@@ -80,8 +80,9 @@ final class RecoverCommand extends Command {
                 print(recovered.text());
             }
         });
-        try (ProgramPacker packer = new ProgramPacker(true)) {
-            List<Path> jars = line.hasOption(PROGRAM) ? jars(line, packer) : List.of();
+        try (FetchedFiles fetched = new FetchedFiles();
+                ProgramPacker packer = new ProgramPacker(true)) {
+            List<Path> jars = line.hasOption(PROGRAM) ? jars(line, fetched, packer) : List.of();
             List<Recovered> all = recovery.at(
                     uri,
                     (run, own) -> jars.isEmpty()
@@ -100,9 +101,9 @@ final class RecoverCommand extends Command {
         }
     }
 
-    private static List<Path> jars(CommandLine line, ProgramPacker packer) {
-        Path program = Path.of(line.getOptionValue(PROGRAM));
-        List<Path> libraries = SubmitCommand.paths(line, "libjars");
+    private static List<Path> jars(CommandLine line, FetchedFiles fetched, ProgramPacker packer) {
+        Path program = fetched.local(line.getOptionValue(PROGRAM));
+        List<Path> libraries = fetched.of(line, "libjars");
         List<Path> jars = new ArrayList<>();
         jars.add(ProgramPacker.accepts(program) ? packer.jar(program, libraries) : packer.loadable(program));
         jars.addAll(libraries);

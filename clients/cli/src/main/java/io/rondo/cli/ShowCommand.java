@@ -14,12 +14,14 @@ import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.WholeFiles;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +57,8 @@ final class ShowCommand extends Command {
                 .addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"))
                 .addOption(SettingOptions.option())
                 .addOption(option("format", FORMATS, "the format, in place of the one that is found"))
+                .addOption(
+                        option("libjars", "JARS", "the jars of another of Hadoop's file systems, separated by commas"))
                 .addOption(option("rows", "N", "how many rows to print; " + USUAL_ROWS + " by default"))
                 .addOption(option(
                         "sample",
@@ -64,7 +68,19 @@ final class ShowCommand extends Command {
     }
 
     @Override
-    protected ExitCode run(CommandLine line) {
+    protected ExitCode run(CommandLine line) throws IOException {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (FetchedFiles fetched = new FetchedFiles();
+                URLClassLoader loader = LoadedProgram.classLoader(fetched.of(line, "libjars"), before)) {
+            thread.setContextClassLoader(loader);
+            return show(line);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private ExitCode show(CommandLine line) {
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (line.getArgList().size() != 1) {
             throw new UsageException("Name one file, directory or pattern. Put a pattern in quotes.", null);

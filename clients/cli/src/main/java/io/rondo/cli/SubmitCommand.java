@@ -16,7 +16,6 @@ import io.rondo.client.engine.EngineProvider;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
-import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.minicluster.EmbeddedEngine;
@@ -110,9 +109,11 @@ public final class SubmitCommand extends Command {
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
         try (JobShutdownHook interruption = JobShutdownHook.guard(
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
+                FetchedFiles fetched = new FetchedFiles();
                 ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"))) {
             interruption.cleansUp(packer::close);
-            return submit(line, spark, packer, interruption, lastSteps::add);
+            interruption.cleansUp(fetched::close);
+            return submit(line, spark, () -> words(line, fetched, packer), interruption, lastSteps::add);
         } finally {
             // Whoever sees this process killed runs it again, and only the record keeps that from appending twice.
             lastSteps.forEach(Runnable::run);
@@ -120,7 +121,7 @@ public final class SubmitCommand extends Command {
     }
 
     private ExitCode submit(
-            CommandLine line, boolean spark, ProgramPacker packer, JobShutdownHook interruption, Executor lastStep)
+            CommandLine line, boolean spark, Supplier<Arguments> words, JobShutdownHook interruption, Executor lastStep)
             throws Exception {
         Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
@@ -147,11 +148,11 @@ public final class SubmitCommand extends Command {
             Supplier<Engine> opening = () -> spark
                     ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
                     : ClusterEngine.connect(settings);
-            return submit(line, words(line, packer), job, settings, opening, interruption, lastStep);
+            return submit(line, words.get(), job, settings, opening, interruption, lastStep);
         }
         try (Engine embedded = EmbeddedEngine.start(settings)) { // it starts while the program is compiled and checked
             interruption.connected(embedded, embedded::close);
-            return submit(line, words(line, packer), job, settings, () -> embedded, interruption, lastStep);
+            return submit(line, words.get(), job, settings, () -> embedded, interruption, lastStep);
         }
     }
 
@@ -177,12 +178,7 @@ public final class SubmitCommand extends Command {
             if (line.hasOption("explain")) {
                 Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
                 JobRequest request = JobRequest.of(
-                        new LoadedProgram(program, loader),
-                        words.arguments(),
-                        paths(line, "files"),
-                        job,
-                        settings,
-                        false);
+                        new LoadedProgram(program, loader), words.arguments(), words.files(), job, settings, false);
                 return print(
                         onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
             }
@@ -274,7 +270,7 @@ public final class SubmitCommand extends Command {
 
         <T extends JobOptions<T>> T withOptions(JobOptions<T> plain) {
             T all = plain.jars(words.classPath().toArray(new Path[0]))
-                    .files(paths(line, "files").toArray(new Path[0]));
+                    .files(words.files().toArray(new Path[0]));
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 all = all.setting(setting.getKey(), setting.getValue());
             }
@@ -321,12 +317,13 @@ public final class SubmitCommand extends Command {
         return end.exit();
     }
 
-    private record Arguments(List<Path> classPath, String programClass, List<String> arguments) {}
+    private record Arguments(List<Path> classPath, List<Path> files, String programClass, List<String> arguments) {}
 
-    private static Arguments words(CommandLine line, ProgramPacker packer) {
+    private static Arguments words(CommandLine line, FetchedFiles fetched, ProgramPacker packer) {
         List<String> words = line.getArgList();
         List<Path> libraries =
-                paths(line, "libjars").stream().map(packer::loadable).toList();
+                fetched.of(line, "libjars").stream().map(packer::loadable).toList();
+        List<Path> files = fetched.of(line, "files");
         if (words.isEmpty()) {
             throw new UsageException("Name a source file, a directory, a jar, or the word examples.", null);
         }
@@ -336,38 +333,26 @@ public final class SubmitCommand extends Command {
                 throw new UsageException("Name an example. The examples are:\n" + examples.list(), null);
             }
             String programClass = examples.find(words.get(1)).programClass();
-            return new Arguments(libraries, programClass, words.subList(2, words.size()));
+            return new Arguments(libraries, files, programClass, words.subList(2, words.size()));
         }
-        Path jar = Path.of(words.get(0));
+        Path jar = fetched.local(words.get(0));
         if (ProgramPacker.accepts(jar)) {
             ProgramPacker.Packed packed = packer.pack(jar, words.subList(1, words.size()), libraries);
-            return new Arguments(packed.classPath(), packed.programClass(), packed.arguments());
+            return new Arguments(packed.classPath(), files, packed.programClass(), packed.arguments());
         }
         List<Path> classPath = new ArrayList<>(List.of(packer.loadable(jar)));
         classPath.addAll(libraries);
         String named = LoadedProgram.mainClass(jar);
         if (named != null) {
-            return new Arguments(classPath, named, words.subList(1, words.size()));
+            return new Arguments(classPath, files, named, words.subList(1, words.size()));
         }
         if (words.size() == 1) {
             throw new UsageException(
-                    "The jar " + jar + " names no Main-Class in its manifest, so name the program's class after it.",
+                    "The jar " + words.get(0)
+                            + " names no Main-Class in its manifest, so name the program's class after it.",
                     null);
         }
-        return new Arguments(classPath, words.get(1), words.subList(2, words.size()));
-    }
-
-    static List<Path> paths(CommandLine line, String option) {
-        List<Path> paths = new ArrayList<>();
-        String value = line.getOptionValue(option, "");
-        for (String path : value.split(",")) {
-            if (!path.isBlank()) {
-                Path file = Path.of(path.strip());
-                JobPlanner.requireReadable(option, file);
-                paths.add(file);
-            }
-        }
-        return paths;
+        return new Arguments(classPath, files, words.get(1), words.subList(2, words.size()));
     }
 
     private static void divideSettings(CommandLine line, Map<String, String> engine, Map<String, String> job) {

@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.base.error.RondoException;
 import java.net.URI;
 import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -13,8 +14,19 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
  */
 record Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsProvider credentials) {
     /** Buckets with equal answers share a client. It is called for each use of a path, so it must keep its answers. */
-    static Access to(String bucket) {
-        return AwsConfiguration.ofThisProcess();
+    interface Source {
+        Access to(String bucket);
+    }
+
+    /** Adds where to follow a refusal's advice, if that is not in the user's own settings. */
+    RondoException advised(RondoException refusal) {
+        return credentials instanceof GrantedKey
+                ? new RondoException(
+                        refusal.kind(),
+                        refusal.code(),
+                        refusal.getMessage()
+                                + " On this cluster, the workers' file rondo.buckets sets the endpoint, the region and the key.")
+                : refusal;
     }
 
     /** For messages. */

@@ -3,6 +3,7 @@ package io.rondo.s3;
 import io.rondo.plan.storage.Storage.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,7 +43,12 @@ final class Listing {
             try {
                 HeadObjectResponse head = client.headObject(
                         request -> request.bucket(location.bucket()).key(key));
-                Entry file = new Entry(location.toString(), false, head.contentLength(), ETags.bare(head.eTag()));
+                Entry file = new Entry(
+                        location.toString(),
+                        false,
+                        head.contentLength(),
+                        ETags.bare(head.eTag()),
+                        millis(head.lastModified()));
                 // Some tools mark a directory by an empty object of its name.
                 return file.length() > 0 ? Optional.of(file) : asDirectory().or(() -> Optional.of(file));
             } catch (S3Exception e) {
@@ -94,7 +100,8 @@ final class Listing {
             for (var object : page.contents()) {
                 if (!object.key().endsWith("/")) { // else it marks a directory
                     String uri = location.withKey(object.key()).toString();
-                    entries.add(new Entry(uri, false, object.size(), ETags.bare(object.eTag())));
+                    entries.add(new Entry(
+                            uri, false, object.size(), ETags.bare(object.eTag()), millis(object.lastModified())));
                 }
             }
             for (var common : page.commonPrefixes()) {
@@ -124,6 +131,11 @@ final class Listing {
                 .bucket(location.bucket())
                 .prefix(location.prefix())
                 .encodingType(EncodingType.URL);
+    }
+
+    /** In whole seconds, since a HEAD tells no more, and must give the same entry as a listing. */
+    private static long millis(Instant time) {
+        return time == null ? 0 : time.getEpochSecond() * 1000;
     }
 
     private Entry directory(String prefix) {

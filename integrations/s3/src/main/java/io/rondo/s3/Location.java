@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The parts of {@code s3://bucket/key}. Nothing in it is escaped, as for AWS's own command. */
-record Location(String scheme, String bucket, String key) {
+record Location(Access.Source access, String scheme, String bucket, String key) {
     private static final Pattern URI = Pattern.compile("(s3a?)://([\\w.-]+)(?:/(.*))?", Pattern.DOTALL);
 
-    static Location of(String uri) {
+    static Location of(String uri, Access.Source access) {
         Matcher parts = URI.matcher(uri);
         if (!parts.matches()) {
             throw RondoException.user(
@@ -18,11 +18,11 @@ record Location(String scheme, String bucket, String key) {
                             : "The path " + uri + " names no bucket. Write it as s3://BUCKET/PATH, and give another"
                                     + " server than Amazon's in AWS_ENDPOINT_URL.");
         }
-        return new Location(parts.group(1), parts.group(2), parts.group(3) == null ? "" : parts.group(3));
+        return new Location(access, parts.group(1), parts.group(2), parts.group(3) == null ? "" : parts.group(3));
     }
 
     Location withKey(String other) {
-        return new Location(scheme, bucket, other);
+        return new Location(access, scheme, bucket, other);
     }
 
     /** What the keys below this directory begin with. */

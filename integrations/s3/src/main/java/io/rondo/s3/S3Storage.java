@@ -21,6 +21,17 @@ import java.util.Optional;
 public class S3Storage implements BucketStorage {
     private static final long BLOCK = 64L << 20;
 
+    private final Access.Source access;
+
+    /** With the endpoint, the region and the credentials of this process. */
+    public S3Storage() {
+        this(bucket -> AwsConfiguration.ofThisProcess());
+    }
+
+    S3Storage(Access.Source access) {
+        this.access = access;
+    }
+
     @Override
     public String scheme() {
         return "s3";
@@ -28,23 +39,23 @@ public class S3Storage implements BucketStorage {
 
     @Override
     public String resolve(String directory, String path) {
-        Location location = Location.of(directory);
+        Location location = Location.of(directory, access);
         return location.withKey(location.prefix() + path).toString();
     }
 
     @Override
     public Optional<Entry> stat(String uri) throws IOException {
-        return new Listing(Location.of(uri)).stat();
+        return new Listing(Location.of(uri, access)).stat();
     }
 
     @Override
     public List<Entry> list(String uri) throws IOException {
-        return new Listing(Location.of(uri)).children();
+        return new Listing(Location.of(uri, access)).children();
     }
 
     @Override
     public List<Entry> listTree(String directory) throws IOException {
-        return new Listing(Location.of(directory)).tree();
+        return new Listing(Location.of(directory, access)).tree();
     }
 
     @Override
@@ -93,14 +104,14 @@ public class S3Storage implements BucketStorage {
 
     @Override
     public OutputFile create(String uri) {
-        return PartWriter.visibleOnClose(Location.of(uri));
+        return PartWriter.visibleOnClose(Location.of(uri, access));
     }
 
     @Override
     public void delete(List<String> uris) throws IOException {
         Map<Location, List<String>> keysByBucket = new LinkedHashMap<>();
         for (String uri : uris) {
-            Location location = Location.of(uri);
+            Location location = Location.of(uri, access);
             keysByBucket
                     .computeIfAbsent(location.withKey(""), bucket -> new ArrayList<>())
                     .add(location.key());
@@ -112,7 +123,7 @@ public class S3Storage implements BucketStorage {
 
     @Override
     public PendingFile beginUpload(String uri) throws IOException {
-        return PartWriter.pending(Location.of(uri));
+        return PartWriter.pending(Location.of(uri, access));
     }
 
     @Override
@@ -135,11 +146,11 @@ public class S3Storage implements BucketStorage {
         return uploads(directory).pendingBelow();
     }
 
-    private static S3Object object(String uri) {
-        return new S3Object(Location.of(uri));
+    private S3Object object(String uri) {
+        return new S3Object(Location.of(uri, access));
     }
 
-    private static Uploads uploads(String uri) {
-        return new Uploads(Location.of(uri));
+    private Uploads uploads(String uri) {
+        return new Uploads(Location.of(uri, access));
     }
 }

@@ -39,7 +39,7 @@ final class Server {
     private volatile boolean hasAnswered;
 
     static Server of(Location location) {
-        return KNOWN.computeIfAbsent(Access.to(location.bucket()), Server::new);
+        return KNOWN.computeIfAbsent(location.access().to(location.bucket()), Server::new);
     }
 
     private Server(Access access) {
@@ -107,11 +107,11 @@ final class Server {
                 if (e instanceof S3Exception answer) {
                     hasAnswered = true;
                     if (!Refusals.isTemporary(answer)) {
-                        throw Refusals.of(answer, access, location, verb);
+                        throw access.advised(Refusals.of(answer, access, location, verb));
                     }
                 }
                 if (mayBeFirst && !hasAnswered && Refusals.isSilence(e) && patience.hasLasted(Patience.AT_FIRST)) {
-                    throw Refusals.unreachable(e, access, location, verb);
+                    throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
                 if (patience.hasLasted(Patience.LONGEST)) {
                     throw new IOException(location + " cannot be " + verb + ": " + access.server() + " has failed for "

@@ -9,11 +9,17 @@ import io.rondo.plan.storage.BucketGrants;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
+import io.rondo.plan.storage.StorageFinder;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -23,6 +29,9 @@ import java.util.function.Function;
  */
 public final class Storages {
     private final Map<String, Storage> byScheme = new ConcurrentHashMap<>();
+
+    /** Weak on both sides, since such a storage would keep its job's classes loaded. */
+    private final Map<ClassLoader, Map<String, Reference<Storage>>> ofJobs = new WeakHashMap<>();
 
     private final Function<String, Storage> others;
 
@@ -66,6 +75,12 @@ public final class Storages {
     public Storages limitedTo(BucketGrant.Source grants) {
         return localAnd(scheme -> {
             Storage own = byScheme.computeIfAbsent(scheme, others);
+            if (own == null) {
+                throw RondoException.user(
+                        "unknown-scheme",
+                        "The workers of this cluster do not read " + scheme + ":, since jobs must not use their"
+                                + " credentials. Copy the data to rondo:, hdfs: or s3:.");
+            }
             return own instanceof BucketStorage ? bucketGrants().storage(scheme, grants) : own;
         });
     }
@@ -95,13 +110,38 @@ public final class Storages {
     public Storage of(String uri) {
         int colon = uri.indexOf(':');
         Storage storage = colon < 0 ? null : byScheme.computeIfAbsent(uri.substring(0, colon), others);
-        if (storage == null) {
+        if (storage != null) {
+            return storage;
+        }
+        String scheme = uri.substring(0, Math.max(0, colon));
+        return ofJob(scheme).orElseThrow(() -> {
             Set<String> known = new TreeSet<>(byScheme.keySet());
             known.addAll(Integrations.installed().schemes());
-            throw RondoException.user(
-                    "unknown-scheme", "There is no storage for " + uri + ". The schemes known here are " + known + ".");
+            return RondoException.user(
+                    "unknown-scheme",
+                    "There is no storage for " + uri + ". The schemes known here are " + known + "."
+                            + Hadoop.FINDER
+                                    .map(finder -> " " + finder.advice(scheme))
+                                    .orElse(""));
+        });
+    }
+
+    /** A storage in the jars of the job that this thread works for. */
+    private Optional<Storage> ofJob(String scheme) {
+        ClassLoader jars = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), Storages.class.getClassLoader());
+        synchronized (ofJobs) {
+            Map<String, Reference<Storage>> known = ofJobs.computeIfAbsent(jars, loader -> new HashMap<>());
+            Optional<Storage> storage = Optional.ofNullable(known.get(scheme))
+                    .map(Reference::get)
+                    .or(() -> Hadoop.FINDER.flatMap(finder -> finder.find(scheme, jars)));
+            storage.ifPresent(found -> known.put(scheme, new WeakReference<>(found)));
+            return storage;
         }
-        return storage;
+    }
+
+    private static final class Hadoop {
+        static final Optional<StorageFinder> FINDER = service(StorageFinder.class, "hdfs");
     }
 
     /** The storage for an output that is not in Rondo's store. */

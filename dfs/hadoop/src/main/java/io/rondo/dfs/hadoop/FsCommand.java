@@ -48,6 +48,7 @@ public final class FsCommand {
                         usage: bin/fs [--cluster ADDRESS] [--json] -COMMAND ...
 
                         Hadoop's shell on the store; a path without a scheme is in the store, a local source of -put needs none.
+                        Paths in buckets, s3://BUCKET/PATH, need no cluster.
                         The commands, by Hadoop's -help:""");
                 words = List.of("-help");
             }

@@ -7,6 +7,7 @@ import io.rondo.plan.storage.OutputStorage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.ref.Reference;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ import org.apache.hadoop.security.UserGroupInformation;
 public final class HadoopStorage implements OutputStorage {
     private final String scheme;
     private final Configuration configuration;
+    private final Systems systems;
 
     /**
      * By authority. Each context makes a file system of its own, which S3A closes when it is collected. So a context
@@ -59,6 +61,16 @@ public final class HadoopStorage implements OutputStorage {
 
     /** For another of Hadoop's file systems. */
     public HadoopStorage(String scheme, Configuration configuration) {
+        this(scheme, configuration, null);
+    }
+
+    /** Gives the file system of a URI, in place of Hadoop's cache. */
+    interface Systems {
+        FileSystem at(URI uri) throws IOException;
+    }
+
+    HadoopStorage(String scheme, Configuration configuration, Systems systems) {
+        this.systems = systems;
         this.scheme = scheme;
         this.configuration = configuration;
     }
@@ -70,6 +82,10 @@ public final class HadoopStorage implements OutputStorage {
 
     private Configuration configuration() {
         return configuration == null ? Shared.CONFIGURATION : configuration;
+    }
+
+    static Configuration siteConfiguration() {
+        return Shared.CONFIGURATION;
     }
 
     /** Loaded when it is needed, as that takes a third of a second. */
@@ -88,7 +104,7 @@ public final class HadoopStorage implements OutputStorage {
 
     private FileSystem system(Path path) throws IOException {
         try {
-            return FileSystem.get(path.toUri(), configuration());
+            return systems == null ? FileSystem.get(path.toUri(), configuration()) : systems.at(path.toUri());
         } catch (IllegalArgumentException e) {
             if (e.getCause() instanceof UnknownHostException) {
                 throw new IOException(

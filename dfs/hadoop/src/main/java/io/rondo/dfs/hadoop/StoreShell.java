@@ -136,6 +136,12 @@ final class StoreShell extends FsShell {
         }
         getConf().setClass("fs.file.impl", LocalNames.class, FileSystem.class);
         String[] named = withLocalNames(arguments);
+        try {
+            named = BucketCommands.prepare(getConf(), named, paths(named));
+        } catch (IOException | RondoException e) {
+            System.err.println(e.getMessage());
+            return BAD_USE;
+        }
         if (!named[0].equals("-cp")) {
             return run(command, named);
         }

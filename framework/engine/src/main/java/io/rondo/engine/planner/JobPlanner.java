@@ -275,6 +275,9 @@ public final class JobPlanner {
             JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable, PlanningListener listener) {
         List<String> directories = plan.outputPaths().stream().map(paths::uri).toList();
         OutputLocations.requireSeparate(directories);
+        if (checksOutputs) {
+            directories.forEach(this::requireOutputStorage);
+        }
         boolean mayExist = listener.defined(plan, directories) || overwrite;
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
@@ -286,6 +289,16 @@ public final class JobPlanner {
             targets.add(target);
         }
         return targets;
+    }
+
+    private void requireOutputStorage(String uri) {
+        Storage storage = storages.apply(uri);
+        if (storage.readOnly()) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + uri + " cannot be made to appear whole, so " + storage.scheme()
+                            + ": is only read. Write to a local directory, rondo:, hdfs: or s3:, and copy the result.");
+        }
     }
 
     private PlannedOutput directory(String name, String path, boolean overwrite, boolean mayExist) {

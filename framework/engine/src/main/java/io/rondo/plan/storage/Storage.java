@@ -10,8 +10,17 @@ import java.util.Optional;
 public interface Storage {
     String scheme();
 
-    /** A file or directory. {@code identity} as in {@link FileSlice}. */
-    record Entry(String uri, boolean directory, long length, String identity) {}
+    /** Whether no output of a job can be committed here. */
+    default boolean readOnly() {
+        return false;
+    }
+
+    /** A file or directory. {@code identity} as in {@link FileSlice}; {@code modifiedMillis} is 0 if it is not told. */
+    record Entry(String uri, boolean directory, long length, String identity, long modifiedMillis) {
+        public Entry(String uri, boolean directory, long length, String identity) {
+            this(uri, directory, length, identity, 0);
+        }
+    }
 
     Optional<Entry> stat(String uri) throws IOException;
 
