@@ -37,7 +37,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     private static final int MOST_STARTS = 3;
     private static final byte[] EMPTY = {};
 
-    /** The two differ wherever S3's protocol leaves room. */
+    /** The two differ wherever S3's protocol leaves room. MinIO starts in a second, and SeaweedFS in sixteen. */
     public enum Kind {
         SEAWEEDFS("weed", "seaweedfs"),
         MINIO("minio", "minio-server");
@@ -55,6 +55,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     private final Path program;
     private final Path directory;
     private final Set<Integer> ports = new HashSet<>();
+    private final List<Path> socketFiles = new ArrayList<>();
     private final AtomicInteger buckets = new AtomicInteger();
     private final Thread hook = new Thread(this::end);
     private volatile Process server;
@@ -118,10 +119,15 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         words.addAll(List.of("-dir=" + data, "-ip=" + HOST, "-ip.bind=" + HOST));
         words.addAll(List.of("-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=256"));
         words.addAll(List.of("-volume.max=5000", "-volume.preStopSeconds=0", "-volume.minFreeSpace=0"));
-        words.addAll(List.of("-s3", "-s3.port=" + port, "-s3.port.grpc=" + freePort(), "-s3.port.iceberg=0"));
+        words.addAll(List.of("-s3", "-s3.port=" + port, "-s3.port.iceberg=0"));
         words.addAll(List.of("-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock"));
         for (String part : List.of("master", "volume", "filer")) {
-            words.addAll(List.of("-" + part + ".port=" + freePort(), "-" + part + ".port.grpc=" + freePort()));
+            words.add("-" + part + ".port=" + freePort());
+        }
+        for (String part : List.of("master", "volume", "filer", "s3")) {
+            int grpcPort = freePort();
+            words.add("-" + part + ".port.grpc=" + grpcPort);
+            socketFiles.add(Path.of("/tmp/seaweedfs-" + part + "-grpc-" + grpcPort + ".sock")); // whatever TMPDIR is
         }
     }
 
@@ -144,11 +150,13 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         }
     }
 
-    /** SeaweedFS answers before it has a volume. */
+    /** SeaweedFS answers before it has a volume, and holds up its second write until it is 15 seconds old. */
     private boolean storesObjects() {
         try {
-            send("PUT", "/ready", Map.of(), EMPTY);
-            return send("PUT", "/ready/ready", Map.of(), new byte[1]).status() == 200;
+            return Stream.of("/ready-1", "/ready-2").allMatch(bucket -> {
+                send("PUT", bucket, Map.of(), EMPTY);
+                return send("PUT", bucket + "/object", Map.of(), new byte[1]).status() == 200;
+            });
         } catch (UncheckedIOException notYet) {
             return false;
         }
@@ -244,6 +252,9 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
             server.destroyForcibly().onExit().join();
         }
         try {
+            for (Path file : socketFiles) {
+                Files.deleteIfExists(file);
+            }
             Disk.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
