@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-s3</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -136,6 +141,11 @@
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/services/org.apache.hadoop.*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.rondo:rondo-dfs-hadoop</artifact>
+                  <excludes>
                     <exclude>META-INF/services/io.rondo.plan.storage.Storage</exclude>
                   </excludes>
                 </filter>
