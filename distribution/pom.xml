@@ -16,6 +16,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>
     <rondo.spark-jar>none</rondo.spark-jar>
+    <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
+    <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
   </properties>
   <dependencies>
     <dependency>
@@ -31,10 +33,15 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
-    <!-- What only this one needs goes to lib/hadoop, which is loaded when a job needs it. -->
+    <!-- What only these need goes to lib/hadoop and lib/s3, which are loaded when a job needs them. -->
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-hadoop</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-s3</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -151,7 +158,22 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
+              <excludeGroupIds>${rondo.groups-of-s3}</excludeGroupIds>
+              <excludeArtifactIds>rondo-s3</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/hadoop</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>s3</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includeGroupIds>io.rondo,${rondo.groups-of-s3}</includeGroupIds>
+              <excludeArtifactIds>rondo-dfs-hadoop</excludeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/s3</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -182,7 +204,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>licenses-of-hadoop</id>
+            <id>licenses-of-integrations</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
@@ -233,6 +255,7 @@
             <configuration>
               <target>
                 <copy file="../dfs/hadoop/integration.properties" todir="${rondo.staged}/lib/hadoop"/>
+                <copy file="../integrations/s3/integration.properties" todir="${rondo.staged}/lib/s3"/>
                 <copy todir="${rondo.staged}">
                   <fileset dir=".." includes="CONTRIBUTING.md docs/**"/>
                 </copy>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rondo.testing.s3.ObjectServer;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -126,11 +127,24 @@ class ArchiveTest {
     }
 
     @Test
-    void aJobWithoutHdfsLoadsNothingOfHadoop() throws Exception {
+    void aJobOnLocalFilesLoadsNoIntegration() throws Exception {
         output(person("RONDO_JAVA_OPTS+=' -Xlog:class+load:loaded' submit examples wordcount in plain"));
         String loaded = Files.readString(directory.resolve("home/loaded"));
         assertTrue(loaded.contains("io.rondo.examples.WordCount"));
         assertFalse(loaded.contains("/lib/hadoop/"));
+        assertFalse(loaded.contains("/lib/s3/"));
+    }
+
+    @Test
+    void aJobReadsABucket() throws Exception {
+        try (ObjectServer server = new ObjectServer(ObjectServer.Kind.MINIO)) {
+            String bucket = server.newBucket();
+            server.put(bucket, "in/text", "to be or not to be");
+            ProcessBuilder job = person("submit examples wordcount s3://" + bucket + "/in counts; cat counts/part-*");
+            job.environment().putAll(server.environment());
+            String printed = output(job);
+            assertTrue(printed.contains("be\t2"), printed);
+        }
     }
 
     @Test
@@ -277,13 +291,35 @@ class ArchiveTest {
     void itHasTheLibrariesOfAClone() throws IOException {
         assertEquals(List.of(), missing("clients/cli", "engine"));
         assertEquals(List.of(), missing("dfs/hadoop", "engine", "hadoop"));
+        assertEquals(List.of(), missing("integrations/s3", "engine", "s3"));
+    }
+
+    @Test
+    void anIntegrationHasNoLibraryOfAnother() throws IOException {
+        assertEquals(List.of(), surplus("dfs/hadoop", "hadoop"));
+        assertEquals(List.of(), surplus("integrations/s3", "s3"));
+    }
+
+    private static List<String> surplus(String module, String integration) throws IOException {
+        List<String> needed = libraries(module);
+        try (Stream<Path> files = Files.list(directory.resolve("my rondo/lib/" + integration))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar") && !needed.contains(name))
+                    .filter(jar -> !Files.exists(Path.of("..", module, "target", jar)))
+                    .toList();
+        }
+    }
+
+    private static List<String> libraries(String module) throws IOException {
+        String classPath = Files.readString(Path.of("..", module, "target/runtime.classpath"));
+        return Stream.of(classPath.split(File.pathSeparator))
+                .map(jar -> Path.of(jar).getFileName().toString())
+                .toList();
     }
 
     private static List<String> missing(String module, String... directories) throws IOException {
         Path lib = directory.resolve("my rondo/lib");
-        String classPath = Files.readString(Path.of("..", module, "target/runtime.classpath"));
-        return Stream.of(classPath.split(File.pathSeparator))
-                .map(jar -> Path.of(jar).getFileName().toString())
+        return libraries(module).stream()
                 .filter(jar -> Stream.of(directories).noneMatch(name -> Files.exists(lib.resolve(name + "/" + jar))))
                 .toList();
     }

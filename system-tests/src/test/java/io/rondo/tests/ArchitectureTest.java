@@ -59,7 +59,7 @@ class ArchitectureTest {
             new Layer("clients/web", "io.rondo.web.."),
             new Layer("clients/minicluster", "io.rondo.minicluster.."),
             new Layer("clients/cli", "io.rondo.cli.."),
-            new Layer("integrations", "io.rondo.jdbc.."),
+            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
     /** The packages in which each third-party library may be used. */
@@ -101,6 +101,10 @@ class ArchitectureTest {
                     List.of("org.apache.hadoop.."),
                     "io.rondo.dfs.hadoop..",
                     "io.rondo.benchmarks.store"), // uses Hadoop's interface
+            new Confinement(
+                    "Amazon's SDK and its HTTP client",
+                    List.of("software.amazon..", "org.apache.hc.."),
+                    "io.rondo.s3.."),
             new Confinement("gRPC", List.of("io.grpc.."), "io.rondo.base.rpc.."),
             new Confinement(
                     "Netty",
@@ -159,6 +163,7 @@ class ArchitectureTest {
             "io.rondo.kryo",
             "io.rondo.logging",
             "io.rondo.minicluster",
+            "io.rondo.s3",
             "io.rondo.testing",
             "io.rondo.web",
             "io.rondo.worker");
