@@ -8,8 +8,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The threads of a worker's attempts. None is used again after a job has ended, since what that job's code has left in
- * a {@link ThreadLocal} would keep all of its classes. Work that a poll starts while the worker closes is discarded.
+ * The threads of a worker's attempts, which its slots bound. None is used again after a job has ended, since what that
+ * job's code has left in a {@link ThreadLocal} would keep all of its classes. Work that a poll starts while the worker
+ * closes is discarded.
  */
 final class AttemptThreads implements Executor, AutoCloseable {
     private final DaemonThreads factory = new DaemonThreads("attempt");

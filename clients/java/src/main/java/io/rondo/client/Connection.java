@@ -25,13 +25,18 @@ import java.util.concurrent.Executors;
 final class Connection implements AutoCloseable {
     private final Engine engine;
     private final JobJars jars;
+    private final ProgressListeners listeners;
+
+    /** Each of these works for a caller's thread that waits for it, so the callers bound them. */
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("client"));
+
     private final Set<TemporaryOutputs> temporary = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     Connection(Engine engine) {
         this.engine = engine;
         this.jars = new JobJars(engine.embedded());
+        this.listeners = new ProgressListeners(engine);
     }
 
     Engine engine() {
@@ -41,6 +46,11 @@ final class Connection implements AutoCloseable {
 
     JobJars jars() {
         return jars;
+    }
+
+    ProgressListeners listeners() {
+        requireOpen();
+        return listeners;
     }
 
     private void requireOpen() {
@@ -132,6 +142,7 @@ final class Connection implements AutoCloseable {
             closed = true;
         }
         threads.shutdownNow();
+        listeners.close();
         despiteInterrupt(() -> {
             try (Closer parts = new Closer()) {
                 parts.add(jars);

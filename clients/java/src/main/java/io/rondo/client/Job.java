@@ -17,7 +17,8 @@ public interface Job {
 
     /**
      * Calls back now and at changes, on a thread of the client, until the job has ended or the client is closed. The
-     * last call may come after {@link #await} has returned. What the listener throws is logged.
+     * last call may come after {@link #await} has returned. What the listener throws is logged. A client's
+     * listeners share 64 threads, so one should not block for long.
      */
     Job onProgress(Consumer<Progress> listener);
 

@@ -1,6 +1,5 @@
 package io.rondo.client;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.Engine;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -13,14 +12,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows a job by long polls. They run on the client's threads, so that a wait can end while the cluster is silent.
  */
 record SubmittedJob(Connection connection, String id) implements Job {
-    private static final Logger LOG = LoggerFactory.getLogger(SubmittedJob.class);
     private static final long POLL_MILLIS = 1_000;
 
     /** Even the shortest wait gives the engine so long for one answer, since the job may have ended long ago. */
@@ -89,38 +85,8 @@ record SubmittedJob(Connection connection, String id) implements Job {
     @Override
     public Job onProgress(Consumer<Progress> listener) {
         Objects.requireNonNull(listener, "listener");
-        Engine engine = connection.engine();
-        connection.execute(() -> report(engine, listener));
+        connection.listeners().add(id, listener);
         return this;
-    }
-
-    private void report(Engine engine, Consumer<Progress> listener) {
-        long known = -1;
-        Progress last = null;
-        while ((last == null || !last.ended()) && !Thread.currentThread().isInterrupted()) {
-            try {
-                JobStatus status = engine.watch(id, known, POLL_MILLIS);
-                known = status.version();
-                Progress now = Progress.of(status);
-                if (!now.equals(last)) {
-                    tell(listener, now);
-                }
-                last = now;
-            } catch (RondoException e) {
-                if (e.kind() != ErrorKind.RETRYABLE) {
-                    LOG.warn("The progress of {} cannot be followed: {}", id, e.getMessage());
-                    return;
-                }
-            }
-        }
-    }
-
-    private void tell(Consumer<Progress> listener, Progress progress) {
-        try {
-            listener.accept(progress);
-        } catch (RuntimeException e) {
-            LOG.warn("A listener of {} has failed", id, e);
-        }
     }
 
     @Override

@@ -119,6 +119,7 @@ public final class MiniCluster implements AutoCloseable {
         try {
             Settings settings = shape.settings();
             if (embedded) {
+                // At most one thread for each listener of a daemon, since its calls are made in turn.
                 ExecutorService listeners = Executors.newCachedThreadPool(new DaemonThreads("coordination"));
                 closer.add(listeners::shutdown);
                 sessions = new MemoryService(listeners)::connect;

@@ -40,7 +40,7 @@ public final class MemoryService {
 
     private record Watcher(SerialExecutor calls, Consumer<List<Member>> changed) {}
 
-    /** Creates a service that calls listeners on its own threads. */
+    /** Creates a service that calls listeners on its own threads, at most one for each listener. */
     public MemoryService() {
         this(Executors.newCachedThreadPool(new DaemonThreads("memory-coordination")));
     }

@@ -107,7 +107,7 @@ final class TlsQuorumPeer extends QuorumPeer {
         return clientPort;
     }
 
-    /** Does each handshake of the election port on a thread of its own. */
+    /** Does each handshake of the election port on a thread of its own. {@link #voters} limits the connections. */
     @Override
     public QuorumCnxManager createCnxnManager() {
         return new QuorumCnxManager(

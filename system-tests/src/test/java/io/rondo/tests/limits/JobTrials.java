@@ -41,14 +41,14 @@ final class JobTrials {
         trials.put("slow stages", () -> jobs.run("shuffles", 498));
         for (String kind : List.of("maps", "reducers")) {
             trials.put(kind, () -> refused(() -> jobs.run(kind, 1_000_000_000), "too-many-tasks", "1000000"));
-            trials.put("slow " + kind, () -> beginManyTasks(kind));
+            trials.put("slow " + kind, () -> beginManyTasks(kind, 600_000)); // just below the limit of the job state
         }
         trials.put("job state", () -> refused(() -> jobs.run("reducers", 1_000_000), "job-too-large", "RONDO_HEAP_MB"));
         trials.put("program bytes", JobTrials::programBytes);
         trials.put("slow program files", JobTrials::programFiles);
         trials.put("slow directories", () -> {
             jobs.run("directories", 199_000);
-            refused(() -> jobs.run("directories", 20_000_000), "", "directories");
+            refusedAtOnce(() -> jobs.run("directories", 20_000_000), "directory-refused", "directories");
         });
     }
 
@@ -68,7 +68,12 @@ final class JobTrials {
         String level = "x".repeat(255);
         for (String name : List.of(level, "x/".repeat(31) + "x", (level + "/").repeat(3) + level)) {
             jobs.run("name", name);
-            refused(() -> jobs.run("name", name.repeat(40)), "", "255 bytes", "32 levels", "1024 bytes");
+            refusedAtOnce(
+                    () -> jobs.run("name", name.repeat(40)),
+                    "directory-refused",
+                    "255 bytes",
+                    "32 levels",
+                    "1024 bytes");
         }
     }
 
@@ -107,14 +112,11 @@ final class JobTrials {
                 .await();
     }
 
-    /**
-     * A million tasks need the default heap, so this is just below the limit of the job state. The job is only begun, and
-     * has an engine of its own, which takes its state with it.
-     */
-    private static void beginManyTasks(String kind) throws Exception {
+    /** The job is only begun, and has an engine of its own, which takes its state with it. */
+    static void beginManyTasks(String kind, int tasks) throws Exception {
         try (Rondo own = Rondo.embedded(Map.of("rondo.slots", "2"))) {
-            Job job =
-                    own.job(TrialProgram.class, "many-" + kind, kind, "600000").submit();
+            Job job = own.job(TrialProgram.class, "many-" + kind, kind, String.valueOf(tasks))
+                    .submit();
             var begun = new CompletableFuture<Boolean>();
             job.onProgress(progress -> {
                 if (progress.ended() || !progress.counters().isEmpty()) {

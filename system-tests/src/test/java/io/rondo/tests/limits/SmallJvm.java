@@ -16,10 +16,16 @@ final class SmallJvm {
 
     /** Runs a main class in a directory, whose {@code tmp} has its temporary files. It must succeed in time. */
     static void run(Path directory, Duration limit, Class<?> main, String... arguments) throws Exception {
+        run(directory, 256, limit, main, arguments);
+    }
+
+    /** The same with another heap, for the limits that a small one cannot reach. */
+    static void run(Path directory, int heapMebibytes, Duration limit, Class<?> main, String... arguments)
+            throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 tool("java"),
                 "-XX:+UseParallelGC",
-                "-Xmx256m",
+                "-Xmx" + heapMebibytes + "m",
                 "-Xmn64m",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:TieredStopAtLevel=1",

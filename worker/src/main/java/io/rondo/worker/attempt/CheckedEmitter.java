@@ -100,6 +100,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
         return e instanceof UncheckedIOException
                 || e instanceof RondoException
                 || e instanceof ConnectorFailure
+                || e instanceof RefusedDirectory
                 || UserCode.isJvmFailure(e);
     }
 
@@ -126,10 +127,8 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
         return new RondoException(
                 ErrorKind.USER,
                 "not-serialisable",
-                e instanceof RefusedDirectory
-                        ? e.getMessage()
-                        : "A record that was emitted cannot be written: its key is " + key + ", its value " + value
-                                + ". " + FailureReports.describe(e),
+                "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". "
+                        + FailureReports.describe(e),
                 e);
     }
 

@@ -9,6 +9,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.RefusedDirectory;
 import io.rondo.plan.reject.TooManyRejects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,6 +60,10 @@ final class FailureReports {
             message = failed.isRefusal()
                     ? failed.getMessage()
                     : failed.connector() + ": " + withAdvice(failed.getCause());
+        } else if (cause instanceof RefusedDirectory) {
+            kind = ErrorKind.USER;
+            code = ErrorCode.DIRECTORY_REFUSED.text();
+            message = cause.getMessage();
         } else if (RecordLimit.hasRefused(cause)) {
             kind = ErrorKind.USER;
             code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();

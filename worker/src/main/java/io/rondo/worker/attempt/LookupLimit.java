@@ -34,6 +34,7 @@ final class LookupLimit {
                 ErrorCode.LOOKUP_TOO_LARGE.text(),
                 "The lookup from stage " + origin + " is too large: a task holds all of it in memory, and has at most "
                         + (Math.min(bytes(), BroadcastTable.MAX_BYTES) >> 20)
-                        + " MiB for it. Use a join in its place, or " + memoryAdvice + ".");
+                        + " MiB for it. Use a join in its place"
+                        + (bytes() < BroadcastTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."));
     }
 }

@@ -48,7 +48,10 @@ final class JobProcess {
     private final FileStore store;
     private final Attempts attempts;
     private final Path directory;
+
+    /** One for each attempt, so the worker's slots bound them. */
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("attempt"));
+
     private final Map<AttemptId, Running> running = new ConcurrentHashMap<>();
     private JobCode code;
 

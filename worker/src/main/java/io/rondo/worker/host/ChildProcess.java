@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ final class ChildProcess {
     private final ScheduledExecutorService timer;
     private final LogTail log;
     private final Map<AttemptId, Pending> pending = new ConcurrentHashMap<>();
+    private final Executor messages = new DaemonThreads("task-message").atMost(1);
     /** Attempts that timed out and whose threads have not stopped yet. */
     private final Set<AttemptId> hung = ConcurrentHashMap.newKeySet();
 
@@ -187,15 +189,13 @@ final class ChildProcess {
 
     /** Does not block, since threads that serve all jobs call this, and the process may have stopped reading. */
     private void post(ToChild message) {
-        new DaemonThreads("task-message")
-                .newThread(() -> {
-                    try {
-                        pipe.write(message);
-                    } catch (IOException e) {
-                        LOG.debug("the process of {} has ended before it got {}: {}", job, message, e.toString());
-                    }
-                })
-                .start();
+        messages.execute(() -> {
+            try {
+                pipe.write(message);
+            } catch (IOException e) {
+                LOG.debug("the process of {} has ended before it got {}: {}", job, message, e.toString());
+            }
+        });
     }
 
     /** Kills the process if the attempt still runs: its code ignored the interrupt. */

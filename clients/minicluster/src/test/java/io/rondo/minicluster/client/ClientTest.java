@@ -29,11 +29,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +88,32 @@ class ClientTest {
 
     private String result() throws IOException {
         return Files.readString(Path.of(output(), "part-r-00000"));
+    }
+
+    @Test
+    void manyListenersShareFewThreadsAndAllHearOfTheEnd(Rondo rondo) throws Exception {
+        int listeners = 300;
+        Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        CountDownLatch begun = new CountDownLatch(listeners);
+        CountDownLatch ended = new CountDownLatch(listeners);
+        Job job = rondo.job(Count.class, input("wait"), output()).submit();
+        STUCK.acquire();
+        for (int i = 0; i < listeners; i++) {
+            AtomicBoolean first = new AtomicBoolean(true);
+            job.onProgress(progress -> {
+                threads.add(Thread.currentThread());
+                if (first.getAndSet(false)) {
+                    begun.countDown();
+                }
+                if (progress.ended()) {
+                    ended.countDown();
+                }
+            });
+        }
+        begun.await();
+        assertTrue(threads.size() <= 64, threads.size() + " threads");
+        job.kill("All have heard of it.");
+        ended.await();
     }
 
     @Test

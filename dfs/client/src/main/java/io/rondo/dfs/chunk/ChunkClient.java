@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -43,6 +44,9 @@ public final class ChunkClient implements AutoCloseable {
     /** The outputs of a job share one writer id, and so one token. Their chunks' names must not be guessable. */
     private static final SecureRandom NONCES = new SecureRandom();
 
+    /** While so many replicas are being sent, no chunk begins before it is complete. */
+    private static final int MAX_EARLY_SENDERS = 96;
+
     private final SlotTableCache tables;
     private final BulkNetwork network;
     private final ShortCircuitReads shortCircuit;
@@ -51,7 +55,14 @@ public final class ChunkClient implements AutoCloseable {
     private final Duration answerTimeout;
     private final Duration timeout;
     private final UnresponsiveNodes unresponsive = new UnresponsiveNodes(Clock.SYSTEM);
+
+    /**
+     * One for each replica that is being sent. Beyond {@link #MAX_EARLY_SENDERS}, a caller's thread waits for each chunk.
+     * A queue would stall a thread that writes many files: the senders ahead of its chunk wait for its bytes.
+     */
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("chunk"));
+
+    private final AtomicInteger senders = new AtomicInteger();
 
     /** Writes fail as soon as {@link #MAX_SLOTS} slots were tried. */
     public ChunkClient(SlotTableCache tables, BulkNetwork network, int quorum) {
@@ -120,7 +131,23 @@ public final class ChunkClient implements AutoCloseable {
 
     private ChunkUpload begin(String writerId, int index, int slot, SlotTable table, PendingChunk body) {
         ChunkId id = new ChunkId(writerId, index, NONCES.nextLong(), slot);
-        return new ChunkUpload(id, body, table, network, threads, unresponsive, idleMillis);
+        return new ChunkUpload(id, body, table, network, this::startSender, unresponsive, idleMillis);
+    }
+
+    private void startSender(Runnable sender) {
+        senders.incrementAndGet();
+        threads.execute(() -> {
+            try {
+                sender.run();
+            } finally {
+                senders.decrementAndGet();
+            }
+        });
+    }
+
+    /** Whether there are threads to spare for a chunk that still grows, which holds them until it is complete. */
+    public boolean mayBeginEarly() {
+        return senders.get() < MAX_EARLY_SENDERS;
     }
 
     /**

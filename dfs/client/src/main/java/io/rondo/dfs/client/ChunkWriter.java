@@ -21,7 +21,7 @@ final class ChunkWriter implements AutoCloseable {
     private final Consumer<ChunkRef> written;
     private final PendingChunk body = new PendingChunk();
     private int index;
-    /** Null until the chunk has enough bytes to be sent. */
+    /** Null until the chunk is being sent. */
     private ChunkUpload upload;
 
     /** For a new file. The slot of its first chunk follows from the writer id and {@code firstIndex}. */
@@ -66,7 +66,7 @@ final class ChunkWriter implements AutoCloseable {
             left -= part;
             if (body.length() == chunkSize) {
                 flush();
-            } else if (upload == null && body.isReadyToSend()) {
+            } else if (upload == null && body.isReadyToSend() && chunks.mayBeginEarly()) {
                 upload = chunks.begin(writerId, index, slots, body);
             }
         }

@@ -22,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -142,6 +143,29 @@ class ChunkWriterTest {
                 CHUNKS,
                 written.stream().map(chunk -> chunk.id().index()).distinct().count());
         requireEven();
+    }
+
+    @Test
+    void oneThreadWritesManyFilesAtOnceWithFewSenders() {
+        byte[] content = new byte[300_000];
+        List<ChunkRef> written = new ArrayList<>();
+        List<ChunkWriter> files = new ArrayList<>();
+        long before = senders();
+        for (int file = 0; file < 100; file++) {
+            files.add(new ChunkWriter(chunks, "i" + file, List.of(), 1 << 20, written::add));
+            files.get(file).write(content, 0, content.length);
+        }
+        assertTrue(senders() - before <= 100, senders() - before + " threads");
+        Collections.reverse(files); // those without senders finish first
+        files.forEach(ChunkWriter::flush);
+        assertEquals(files.size(), written.size());
+        written.forEach(chunk -> assertEquals(Crc32c.of(content, 0, content.length), chunk.crc()));
+    }
+
+    private static long senders() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("rondo-chunk-"))
+                .count();
     }
 
     /** If a failing node counted as below its share, each chunk would first be sent to it. */

@@ -44,9 +44,10 @@ import java.util.function.Function;
 
 /** A candidate for namespace leader. Call {@link #bind} first, then {@link #campaign} with the listener's address. */
 public final class NamespaceServer implements AutoCloseable {
-    /** Starts a thread for each read of ZooKeeper, since these are rare and may block for long. */
-    private static final Executor BLOCKING =
-            work -> new DaemonThreads("namespace-journals").newThread(work).start();
+    private static final int MAX_JOURNAL_READS = 4;
+
+    /** Reads of ZooKeeper are rare, and may block for long. */
+    private final Executor journalReads = new DaemonThreads("namespace-journals").atMost(MAX_JOURNAL_READS);
 
     private final NamespaceExecutor work = new NamespaceExecutor();
     private final RingLog ringLog = new RingLog();
@@ -84,7 +85,7 @@ public final class NamespaceServer implements AutoCloseable {
         }
         long begun = System.nanoTime();
         CompletionStage<Object> answer = SnapshotReferences.concern(request)
-                ? CompletableFuture.supplyAsync(references::read, BLOCKING)
+                ? CompletableFuture.supplyAsync(references::read, journalReads)
                         .thenCompose(now::submit)
                         .thenCompose(referenced -> now.submit(new NamespaceCommand.ClientRequest(request), stamp, gone))
                 : now.submit(new NamespaceCommand.ClientRequest(request), stamp, gone);

@@ -44,14 +44,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** A storage node: stores chunks, reports to the namespace leader, and stands for election as namespace leader. */
 public final class StorageNode implements AutoCloseable {
+    private static final int MAX_BLOCKING_CALLS = 8;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** Shorter than the time for which a reader waits for a node. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
     private final Closer parts = new Closer();
+    private final Executor zooKeeperCalls = new DaemonThreads("node-describe").atMost(MAX_BLOCKING_CALLS);
+    private final Executor diskCalls = new DaemonThreads("node-admin").atMost(MAX_BLOCKING_CALLS);
     private final List<Monitored> monitored = new ArrayList<>();
     private final String id;
     private final Address address;
@@ -119,21 +124,22 @@ public final class StorageNode implements AutoCloseable {
                 .on(
                         ClusterProtocol.DESCRIBE,
                         (request, caller) -> CompletableFuture.supplyAsync(
-                                () -> ClusterDescription.of(coordination, ClusterView::new)))
+                                () -> ClusterDescription.of(coordination, ClusterView::new), zooKeeperCalls))
                 .on(
                         ClusterProtocol.UPGRADE,
                         (upgrade, caller) -> access.asAdministrator(
                                 caller,
                                 "Upgrade",
                                 List.of(),
-                                () -> CompletableFuture.supplyAsync(() -> upgrade(coordination, upgrade))))
+                                () -> CompletableFuture.supplyAsync(
+                                        () -> upgrade(coordination, upgrade), zooKeeperCalls)))
                 .on(
                         StorageProtocol.CALL,
                         (request, caller) -> access.asAdministrator(
                                 caller,
                                 request.getClass().getSimpleName(),
                                 List.of(id),
-                                () -> CompletableFuture.supplyAsync(() -> service.answer(request))));
+                                () -> CompletableFuture.supplyAsync(() -> service.answer(request), diskCalls)));
         RpcServer server = parts.add(rpc.serve(settings.bind(), services));
         address = server.address();
         Membership.Member member = new Membership.Member(

@@ -62,7 +62,9 @@ public record RecordLimit(int bytes) {
      */
     public String exceededBy(String what) {
         return what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes") + NAMED
-                + "If it is meant to be that long, raise the setting and the heap";
+                + (bytes == MAX_BYTES
+                        ? "No record can be longer: split it, or check that the file has the format that is read"
+                        : "If it is meant to be that long, raise the setting and the heap");
     }
 
     /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, but keep its words. */

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,7 @@ import java.util.function.BooleanSupplier;
 /** A candidate for jobmaster. It runs the core while it is elected, and serves its RPC methods. */
 public final class JobMaster implements AutoCloseable {
     private static final long TICK_MILLIS = 500;
+    private static final int MAX_DESCRIPTIONS = 8;
     private static final long RETRY_MILLIS = 500;
     private final Closer parts = new Closer();
     private final ScheduledExecutorService timer =
@@ -194,12 +196,13 @@ public final class JobMaster implements AutoCloseable {
     }
 
     private RpcServices services(Coordination coordination) {
+        Executor descriptions = new DaemonThreads("jobmaster-describe").atMost(MAX_DESCRIPTIONS);
         return new SettingsBoard(System::nanoTime)
                 .addTo(new RpcServices())
                 .on(
                         ClusterProtocol.DESCRIBE,
                         (request, caller) -> CompletableFuture.supplyAsync(
-                                () -> ClusterDescription.of(coordination, ClusterView::new)))
+                                () -> ClusterDescription.of(coordination, ClusterView::new), descriptions))
                 .on(ClientProtocol.SUBMIT, (request, caller) -> submit(request, caller))
                 .on(
                         ClientProtocol.WATCH,

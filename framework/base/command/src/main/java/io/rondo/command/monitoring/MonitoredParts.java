@@ -29,6 +29,8 @@ public final class MonitoredParts implements AutoCloseable {
 
     private final Duration patience;
     private final List<Part> parts = new CopyOnWriteArrayList<>();
+
+    /** At most one for each part, since scrapes share a reading that is under way. */
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("metrics"));
 
     /** @param patience how long a scrape waits for a part */

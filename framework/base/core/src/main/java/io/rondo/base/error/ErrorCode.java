@@ -51,6 +51,8 @@ public enum ErrorCode {
     INPUT_RECORD_TOO_LARGE,
     /** A lookup does not fit in the heap, so the task is not repeated. */
     LOOKUP_TOO_LARGE,
+    /** A task names too many directories, or one with too long a name, so it is not repeated. */
+    DIRECTORY_REFUSED,
     UNREACHABLE,
     VIEW_UNREADABLE,
     WRONG_CLUSTER,

@@ -1,7 +1,10 @@
 package io.rondo.base.lifecycle;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -21,6 +24,17 @@ public final class DaemonThreads implements ThreadFactory {
         Thread thread = new Thread(task, "rondo-" + name + "-" + count.incrementAndGet());
         thread.setDaemon(true);
         return thread;
+    }
+
+    /**
+     * An executor for rare work that may block. It runs so many tasks at once, and the others in their order, so none
+     * may wait for a later one. It needs no closing, since its threads end when nothing waits.
+     */
+    public Executor atMost(int threads) {
+        var pool =
+                new ThreadPoolExecutor(threads, threads, 1, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), this);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Interrupts the executors' threads, and waits up to five seconds for each executor to end. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +28,12 @@ public final class Groups {
     private static final long KEPT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long LOOKUP_SECONDS = 5;
     private static final int MAX_KEPT = 10_000;
+    private static final int MAX_LOOKUPS = 16;
 
     private final Optional<Path> file;
     private final Clock clock;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Executor lookups = new DaemonThreads("groups").atMost(MAX_LOOKUPS);
 
     private record Answer(CompletableFuture<List<String>> groups, long nanos) {}
 
@@ -54,13 +57,7 @@ public final class Groups {
                         person,
                         (name, known) -> known != null && now - known.nanos() < KEPT_NANOS
                                 ? known
-                                : new Answer(
-                                        CompletableFuture.supplyAsync(
-                                                () -> find(name),
-                                                work -> new DaemonThreads("groups")
-                                                        .newThread(work)
-                                                        .start()),
-                                        now))
+                                : new Answer(CompletableFuture.supplyAsync(() -> find(name), lookups), now))
                 .groups();
     }
 

@@ -23,6 +23,7 @@ record RetryPolicy(int maxAttempts) {
     /** Codes of failures that every attempt would meet. */
     private static final Set<String> REFUSAL_CODES = Set.of(
             ErrorCode.CONNECTOR_REFUSED.text(),
+            ErrorCode.DIRECTORY_REFUSED.text(),
             ErrorCode.INPUT_RECORD_TOO_LARGE.text(),
             ErrorCode.LOOKUP_TOO_LARGE.text());
 

@@ -59,7 +59,10 @@ public final class TaskLogs implements AutoCloseable {
     private final double storeShare;
     private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
     private final Map<String, BlockingQueue<Waiting>> queues = new HashMap<>();
+
+    /** One for each job that has printed within {@link #IDLE_SECONDS}, so the cluster's slots bound them. */
     private final ExecutorService writers = Executors.newCachedThreadPool(new DaemonThreads("log-writer"));
+
     private final ExecutorService readers = Executors.newFixedThreadPool(READERS, new DaemonThreads("log-reader"));
 
     private record Waiting(LogBatch batch, CompletableFuture<Acknowledged> stored) {}
