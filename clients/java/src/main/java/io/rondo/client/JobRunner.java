@@ -5,6 +5,7 @@ import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.plan.storage.BucketLayout;
 import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +150,7 @@ class JobRunner implements Jobs {
     public void checkOutput(String path) throws JobFailed, InterruptedException {
         boolean exists = connection.call(() -> {
             String uri = connection.engine().paths().uri(path);
-            return connection.engine().storage(uri).stat(uri).isPresent();
+            return BucketLayout.isTaken(connection.engine().storage(uri), uri);
         });
         if (exists && !options.overwriting()) {
             throw JobFailed.of(

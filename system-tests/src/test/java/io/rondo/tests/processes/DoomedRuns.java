@@ -31,11 +31,17 @@ final class DoomedRuns {
     static final int ROWS = 100;
     static final String REACHED = "reached";
 
+    /** The system property with the bucket's URI. */
+    static final String BUCKET = "doomed.bucket";
+
     private DoomedRuns() {}
 
     record Row(long id) {}
 
-    /** Writes the table NAME and, unless that begins with "table", two directories that are not siblings. */
+    /**
+     * Writes the table NAME and, unless that begins with "table", two directories that are not siblings. If it contains
+     * "bucket", there is a third in a bucket.
+     */
     static final class Job implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -47,6 +53,9 @@ final class DoomedRuns {
             });
             if (!args.get(2).startsWith("table")) {
                 rows.write(Text.table(directory + "/one/a b")).write(Text.table(directory + "/two/b"));
+            }
+            if (args.get(2).contains("bucket")) {
+                rows.write(Text.table(System.getProperty(BUCKET) + "/" + args.get(2) + "/c"));
             }
             rows.write(
                     Jdbc.database(args.get(1)).password(() -> Postgres.PASSWORD).table(args.get(2), Row.class));

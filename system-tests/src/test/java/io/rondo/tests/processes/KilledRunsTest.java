@@ -13,6 +13,8 @@ import io.rondo.client.Rondo;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.fault.KillTally;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.testing.s3.Endpoint;
+import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.commands.Commands;
 import io.rondo.tests.faults.ClassPaths;
 import io.rondo.tests.faults.FaultsPage;
@@ -25,7 +27,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -69,6 +74,8 @@ class KilledRunsTest {
     private Rondo rondo;
     private Process doomed;
     private List<String> classOptions = List.of("-cp", System.getProperty("java.class.path"));
+
+    private final Map<String, String> environment = new HashMap<>();
 
     @BeforeAll
     static void startServer() throws Exception {
@@ -254,6 +261,100 @@ class KilledRunsTest {
         }
     }
 
+    /** The children share a temporary directory, like processes of one machine. This JVM stands for another machine. */
+    @Test
+    void runsThatAlsoWriteToABucketAreRecoveredHereAtOnceAndElsewhereLater() throws Exception {
+        withBucket((objects, bucket) -> {
+            List<String> jobs = List.of(
+                    table("bucket_undone") + ":RUN_DECIDING",
+                    table("bucket_finished") + ":OUTPUT_PUBLISHED",
+                    table("bucket_elsewhere") + ":RUN_DECIDED");
+            startUntilReached(jobs);
+            kill();
+            String elsewhere = "recover s3://" + bucket + "/bucket_elsewhere/c";
+            setHeartbeat(objects, bucket, "bucket_elsewhere", System.currentTimeMillis() * 2);
+            assertEquals(
+                    "RUNNING", Commands.run(0, elsewhere).at("/runs/0/state").asText());
+            setHeartbeat(objects, bucket, "bucket_elsewhere", 0);
+            assertEquals(DoomedRuns.ROWS, run("bucket_elsewhere").counter("test", "rows"));
+
+            runInChild(List.of("bucket_undone", "bucket_finished"));
+            for (String job : jobs) {
+                assertOnce(objects, bucket, job.split(":", 2)[0]);
+            }
+        });
+    }
+
+    @Test
+    @Tag("faults")
+    @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
+    void afterAKillAtARandomMomentTheNextRunLeavesABucketsOutputOnce() throws Exception {
+        withBucket((objects, bucket) -> {
+            AtomicInteger points = new AtomicInteger();
+            try (Rondo counted = Faults.under(
+                    point -> points.addAndGet(DoomedRuns.isOfJob(point) ? 1 : 0),
+                    () -> DoomedRuns.engine(directory.toString()))) {
+                DoomedRuns.run(counted, directory.toString(), url, table("bucket_rehearsal"));
+            }
+            Random random = new Random(SEED);
+            for (int i = 0; i < KILLS; i++) {
+                String name = table("bucket_random_" + i);
+                startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
+                LockSupport.parkNanos(random.nextInt(MAX_DELAY_NANOS));
+                kill();
+                setHeartbeat(objects, bucket, name, 0);
+                assertTrue(end(rondo, name).matches("succeeded|output-exists"), name + ", seed " + SEED);
+                assertOnce(objects, bucket, name);
+            }
+        });
+    }
+
+    private interface BucketTrial {
+        void run(ObjectServer objects, String bucket) throws Exception;
+    }
+
+    private void withBucket(BucketTrial trial) throws Exception {
+        try (ObjectServer objects = new ObjectServer(ObjectServer.Kind.SEAWEEDFS)) {
+            String bucket = objects.newBucket();
+            environment.putAll(objects.environment());
+            System.setProperty(DoomedRuns.BUCKET, "s3://" + bucket);
+            Endpoint.Restore settings = objects.useInThisJvm();
+            try (settings) {
+                trial.run(objects, bucket);
+            }
+            assertEquals(List.of(), objects.pendingUploads(bucket));
+        } finally {
+            System.clearProperty(DoomedRuns.BUCKET);
+        }
+    }
+
+    private static void setHeartbeat(ObjectServer objects, String bucket, String name, long millis) {
+        for (String key : objects.keys(bucket)) {
+            if (key.startsWith(name + "/") && key.endsWith("/alive")) {
+                objects.put(bucket, key, objects.text(bucket, key).replaceFirst(" .*", " " + millis));
+            }
+        }
+    }
+
+    private void runInChild(List<String> names) throws IOException {
+        try (BufferedReader lines =
+                start(names.stream().map(name -> name + ":1000").toList())) {
+            for (String name : names) {
+                assertEquals("ended", lines.readLine(), name);
+            }
+        }
+    }
+
+    private void assertOnce(ObjectServer objects, String bucket, String name) throws IOException {
+        List<String> keys = objects.keys(bucket).stream()
+                .filter(key -> key.startsWith(name + "/"))
+                .toList();
+        assertEquals(2, keys.size(), keys + ", seed " + SEED);
+        assertEquals(name + "/c/_SUCCESS", keys.get(0));
+        assertEquals(DoomedRuns.ROWS, objects.text(bucket, keys.get(1)).lines().count());
+        assertOnce(name);
+    }
+
     private static FileStatus[] glob(FileSystem files, String pattern) throws IOException {
         return files.globStatus(new org.apache.hadoop.fs.Path(pattern));
     }
@@ -347,12 +448,14 @@ class KilledRunsTest {
                 "-XX:+UseSerialGC",
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
                 "-XX:-UsePerfData"));
+        command.add("-D" + DoomedRuns.BUCKET + "=" + System.getProperty(DoomedRuns.BUCKET, ""));
         command.addAll(classOptions);
         command.add(main.getName());
         command.addAll(arguments);
-        doomed = new ProcessBuilder(command)
-                .redirectError(directory.resolve("log").toFile())
-                .start();
+        ProcessBuilder process = new ProcessBuilder(command)
+                .redirectError(directory.resolve("log").toFile());
+        process.environment().putAll(environment);
+        doomed = process.start();
         return doomed.inputReader(StandardCharsets.UTF_8);
     }
 

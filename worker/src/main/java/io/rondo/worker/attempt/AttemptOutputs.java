@@ -20,12 +20,16 @@ import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.io.OutputHost;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.PendingFile;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.worker.commit.DiskWaits;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an attempt writes: private files in the store or beside a foreign output, and records for sinks.
+ * What an attempt writes: private files in the store or beside a foreign output, pending uploads, and records for sinks.
  * {@link #prepare} makes them durable and gives a manifest; nothing is published without a manifest.
  */
 final class AttemptOutputs implements OutputHost, AutoCloseable {
@@ -54,6 +58,9 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private final DiskWaits closing = new DiskWaits();
     /** One for each closed file, by the turn in which its writer closed it: the disk's order differs between runs. */
     private final Map<Integer, OutputFiles> files = new ConcurrentSkipListMap<>();
+
+    /** Aborts the uploads if the attempt gives up, which may be after its job was cleaned. */
+    private final List<DiskWaits.Step> aborts = new ArrayList<>();
 
     private int created;
     private int turns;
@@ -199,11 +206,31 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     }
 
     private PrivateOutputFile foreign(OutputTarget target, String name) throws IOException {
+        if (storages.of(target.uri()) instanceof BucketStorage bucket) {
+            return pending(bucket, target, BucketLayout.uniquePath(name, submission.submission()));
+        }
         OutputStorage storage = storages.output(target.uri());
         ForeignOutput.Owner owner = new ForeignOutput.Owner(submission.submission(), id.job());
         String uri = new ForeignOutput(storage, target, owner).privateFile(id, String.valueOf(created++));
         storage.deleteTree(uri); // may be left over from a crash of this attempt
-        OutputFile file = storage.create(uri);
+        return measured(storage.create(uri), (length, crc) -> new PrivateFile(name, uri, length, crc));
+    }
+
+    private PrivateOutputFile pending(BucketStorage bucket, OutputTarget target, String name) throws IOException {
+        String uri = bucket.resolve(target.uri(), name);
+        PendingFile file = bucket.beginUpload(uri);
+        aborts.add(() -> bucket.abort(file.upload()));
+        return measured(
+                file,
+                (length, crc) ->
+                        new PrivateFile(name, uri, length, crc, file.upload().id(), file.parts()));
+    }
+
+    private interface Description {
+        PrivateFile of(long length, int crc);
+    }
+
+    private static PrivateOutputFile measured(OutputFile file, Description description) {
         CRC32C crc = new CRC32C();
         return new PrivateOutputFile() {
             private long length;
@@ -222,8 +249,7 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
 
             @Override
             public OutputFiles result(int output) {
-                return new OutputFiles(
-                        output, List.of(), List.of(new PrivateFile(name, uri, length, (int) crc.getValue())));
+                return new OutputFiles(output, List.of(), List.of(description.of(length, (int) crc.getValue())));
             }
         };
     }
@@ -234,6 +260,7 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         Map<Integer, String> receipts = writers.prepare();
         closing.await();
         ended = true;
+        aborts.clear();
         FaultPoint.ATTEMPT_SEALED.reached();
         return new TaskManifest(id, List.copyOf(files.values()), counters, receipts);
     }
@@ -246,6 +273,23 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
             writers.close();
         } catch (Exception | Error e) {
             LOG.debug("{}: a file that is given up does not close: {}", id, e.toString());
+        }
+        abortUploads();
+    }
+
+    private void abortUploads() {
+        boolean interrupted = Thread.interrupted(); // as a cancelled attempt is, which could send no request
+        try {
+            for (DiskWaits.Step abort : aborts) {
+                abort.run();
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{}: an upload is left for the job's cleaning: {}", id, e.toString());
+        } finally {
+            aborts.clear();
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -28,6 +28,13 @@ public final class DiskWaits implements AutoCloseable {
     /** Null until it is needed. */
     private ExecutorService threads;
 
+    /** For requests to a server, of which even a few take too long one after the other. */
+    static DiskWaits ofRequests() {
+        DiskWaits waits = new DiskWaits();
+        waits.started = AT_ONCE - 1;
+        return waits;
+    }
+
     /** Starts a step when a thread is free. Its failure is thrown by this call or a later one, or by {@link #await}. */
     public void start(Step step) throws IOException {
         if (started++ < AT_ONCE) {

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  *
  * <p>Every step can be repeated after a crash at any point.
  */
-public final class ForeignOutput {
+public final class ForeignOutput implements DirectoryOutput {
     /** The parent of a destination in the root directory: a scheme and perhaps a host. */
     private static final Pattern ROOT = Pattern.compile("[a-z]+:(//[^/]*)?");
 
@@ -113,13 +113,16 @@ public final class ForeignOutput {
         this.destination = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
         this.owner = owner;
         this.overwrite = target.overwrite();
-        int slash = this.destination.lastIndexOf('/');
-        this.sibling = this.destination.substring(0, slash + 1) + "." + shortened(this.destination.substring(slash + 1))
-                + ".rondo-";
+        this.sibling = hiddenBeside(destination);
         this.reserved = sibling + "reserved";
         this.claim = sibling + "claim-" + owner.submission();
         this.hidden = sibling + owner.submission();
         this.old = sibling + "old-" + owner.submission();
+    }
+
+    static String hiddenBeside(String destination) {
+        int name = destination.lastIndexOf('/') + 1;
+        return destination.substring(0, name) + "." + shortened(destination.substring(name)) + ".rondo-";
     }
 
     /**
@@ -135,7 +138,7 @@ public final class ForeignOutput {
                 : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** How the URIs of all hidden directories beside the destination begin. */
+    @Override
     public String hiddenPrefix() {
         return sibling;
     }
@@ -154,10 +157,7 @@ public final class ForeignOutput {
         return hidden + "/ready";
     }
 
-    /**
-     * Reserves the destination for this job. Refuses one that exists (unless it may be overwritten) or that another job
-     * has reserved.
-     */
+    @Override
     public void reserve() throws IOException {
         makeParent();
         takeReservation();
@@ -177,13 +177,17 @@ public final class ForeignOutput {
         }
         if (present.isPresent() && !looksLikeOutput()) {
             releaseReservation();
-            throw RondoException.user(
-                    "output-exists",
-                    "The directory " + destination + " holds files that no job wrote: it has no _SUCCESS, and not"
-                            + " only names like part-r-00000. So --overwrite does not replace it. Choose another"
-                            + " output, or remove it yourself.");
+            throw notWrittenByJob(destination);
         }
         storage.makeDirectories(attempts());
+    }
+
+    static RondoException notWrittenByJob(String destination) {
+        return RondoException.user(
+                "output-exists",
+                "The directory " + destination + " holds files that no job wrote: it has no _SUCCESS, and not"
+                        + " only names like part-r-00000. So --overwrite does not replace it. Choose another"
+                        + " output, or remove it yourself.");
     }
 
     private boolean mayOverwrite(Entry present) {
@@ -222,9 +226,13 @@ public final class ForeignOutput {
      * Overwriting is final, and a mistyped path must not delete a home directory.
      */
     private boolean looksLikeOutput() throws IOException {
-        List<String> names = storage.list(destination).stream()
+        return looksLikeOutput(storage.list(destination).stream()
                 .map(entry -> entry.uri().substring(entry.uri().lastIndexOf('/') + 1))
-                .toList();
+                .toList());
+    }
+
+    /** @param names of a directory's children */
+    static boolean looksLikeOutput(List<String> names) {
         return names.contains(SuccessFile.NAME)
                 || names.stream().allMatch(name -> PART.matcher(name).matches());
     }
@@ -245,27 +253,31 @@ public final class ForeignOutput {
         }
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            throw RondoException.user(
-                    "output-reserved",
-                    "The output " + destination + " is being written by "
-                            + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
-                                    .orElse("another job")
-                            + ". " + advice(holder));
+            throw reservedBy(holder, destination, reserved);
         }
     }
 
-    private String advice(Optional<Owner> holder) {
+    static RondoException reservedBy(Optional<Owner> holder, String destination, String reserved) {
+        return RondoException.user(
+                "output-reserved",
+                "The output " + destination + " is being written by "
+                        + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
+                                .orElse("another job")
+                        + ". " + advice(holder, reserved));
+    }
+
+    private static String advice(Optional<Owner> holder, String reserved) {
         return holder.isEmpty() || holder.get().run().isEmpty()
                 ? "If no such job runs any more, remove " + reserved + "."
                 : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
-                        + " cleans up after it, on HDFS after two minutes.";
+                        + " cleans up after it, on HDFS or from another machine after two minutes.";
     }
 
     private boolean isOurs(Optional<Owner> holder) {
         return holder.isPresent() && holder.get().submission().equals(owner.submission());
     }
 
-    /** The job that has reserved the destination. */
+    @Override
     public Optional<Owner> holder() throws IOException {
         Optional<Entry> entry = storage.stat(reserved + "/" + OWNER);
         if (entry.isEmpty()) {
@@ -294,15 +306,11 @@ public final class ForeignOutput {
         }
     }
 
-    /**
-     * Moves exactly these files into one directory, adds _SUCCESS, and checks the listing.
-     *
-     * @param chosen the files of the chosen attempts
-     * @param counters the job's
-     */
-    public void prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
+    /** Moves exactly these files into one directory, adds _SUCCESS, and checks the listing. Needs no receipt. */
+    @Override
+    public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
         if (published()) {
-            return;
+            return "";
         }
         storage.makeDirectories(ready());
         Map<String, PrivateFile> files = new TreeMap<>();
@@ -321,6 +329,7 @@ public final class ForeignOutput {
         }
         check(files, length);
         FaultPoint.OUTPUT_READY.reached();
+        return "";
     }
 
     private void gather(PrivateFile file) throws IOException {
@@ -365,7 +374,7 @@ public final class ForeignOutput {
         storage.syncDirectory(attempts());
     }
 
-    private static boolean staysInside(String path) {
+    static boolean staysInside(String path) {
         return Stream.of(path.split("/", -1)).noneMatch(name -> name.isEmpty() || name.startsWith("."));
     }
 
@@ -412,6 +421,11 @@ public final class ForeignOutput {
         return entry.isPresent() && SuccessFile.isOf(owner.submission(), readStart(entry.get()));
     }
 
+    @Override
+    public void publish(String receipt) throws IOException {
+        publish();
+    }
+
     /**
      * Publishes the output with one rename. The prepared directory is there until then, so if it is gone, an earlier
      * run has renamed it, and the output may have been moved or deleted since.
@@ -450,7 +464,7 @@ public final class ForeignOutput {
                 cause);
     }
 
-    /** Removes all hidden directories. */
+    @Override
     public void clean() throws IOException {
         storage.deleteTree(hidden);
         storage.deleteTree(old);

@@ -72,7 +72,7 @@ public final class OutputActionRunner {
 
     private Report ofDirectory(RunOutput work, OutputTarget target, JobSubmission submission) throws IOException {
         Storages storages = storagesByUser.apply(submission.user());
-        if (isolating && storages.output(target.uri()).scheme().equals("file")) {
+        if (isolating && storages.of(target.uri()).scheme().equals("file")) {
             return work.action() == OutputAction.CLEAN
                     ? new Report.OutputDone(work.attempt(), "")
                     : failed(
@@ -84,17 +84,18 @@ public final class OutputActionRunner {
                                     + "on a shared disk. Write to rondo: or hdfs:, and copy the result with "
                                     + "bin/fs -get.");
         }
-        ForeignOutput output = new ForeignOutput(
-                storages.output(target.uri()),
+        DirectoryOutput output = DirectoryOutput.of(
+                storages.of(target.uri()),
                 target,
                 new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
+        String receipt = "";
         switch (work.action()) {
             case RESERVE -> output.reserve();
-            case PREPARE -> prepare(output, work);
-            case PUBLISH -> output.publish();
+            case PREPARE -> receipt = prepare(output, work);
+            case PUBLISH -> output.publish(work.committed().orElse(""));
             case CLEAN -> output.clean();
         }
-        return new Report.OutputDone(work.attempt(), "");
+        return new Report.OutputDone(work.attempt(), receipt);
     }
 
     private static Report reported(RunOutput work, OutputTarget target, Step step) {
@@ -122,10 +123,10 @@ public final class OutputActionRunner {
         return new Report.Failed(work.attempt(), kind, code, message, "output " + target.uri(), "");
     }
 
-    private void prepare(ForeignOutput output, RunOutput work) throws IOException {
+    private String prepare(DirectoryOutput output, RunOutput work) throws IOException {
         List<PrivateFile> files = new ArrayList<>();
         Map<String, Long> counters = ChosenManifests.read(
                 master, store, work.attempt().job(), manifest -> files.addAll(manifest.files(work.output())));
-        output.prepare(files, counters);
+        return output.prepare(files, counters);
     }
 }

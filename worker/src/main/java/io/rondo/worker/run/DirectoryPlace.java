@@ -7,6 +7,7 @@ import io.rondo.base.time.Clock;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,16 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /**
- * A run's place on a file system: {@code .NAME.rondo-run-ID/} beside the output NAME. An entry is a directory with one
+ * A run's place on a file system. An entry is a directory with one
  * file. It gets its name by a rename, which never replaces a directory that has content, and needs no hard links.
  */
 final class DirectoryPlace implements RunPlace {
-    private static final String RUN = "run-";
-    private static final int ID_LENGTH = 36;
-    private static final Pattern NAME = Pattern.compile("(?s)\\..*\\.rondo-" + RUN + "[0-9a-f-]{" + ID_LENGTH + "}");
     private static final String CONTENT = "/content";
     private static final int MAX_TRIES = 5;
 
@@ -85,14 +82,14 @@ final class DirectoryPlace implements RunPlace {
     }
 
     /** The places in a directory, of all outputs. */
-    static List<DirectoryPlace> in(OutputStorage storage, String directory, Clock clock) throws IOException {
-        List<DirectoryPlace> places = new ArrayList<>();
+    static List<RunPlace> in(OutputStorage storage, String directory, Clock clock) throws IOException {
+        List<RunPlace> places = new ArrayList<>();
         if (storage.stat(directory).filter(Entry::directory).isEmpty()) {
             return places;
         }
         if (!(storage instanceof LocalStorage)) {
             for (Entry entry : storage.list(directory)) {
-                if (isName(storage.name(entry))) {
+                if (RunPlace.isName(storage.name(entry))) {
                     places.add(new DirectoryPlace(storage, entry.uri(), clock));
                 }
             }
@@ -101,7 +98,7 @@ final class DirectoryPlace implements RunPlace {
         // A listing by the storage would ask for the attributes of each file, and there may be very many.
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(LocalStorage.path(directory))) {
             for (Path entry : entries) {
-                if (isName(entry.getFileName().toString())) {
+                if (RunPlace.isName(entry.getFileName().toString())) {
                     places.add(
                             new DirectoryPlace(storage, entry.toUri().toString().replaceFirst("/$", ""), clock));
                 }
@@ -112,30 +109,22 @@ final class DirectoryPlace implements RunPlace {
         return places;
     }
 
-    /** Whether the last part of a path is the name of a place. Nothing else may be taken for one, and deleted. */
-    static boolean isName(String name) {
-        return NAME.matcher(name).matches();
-    }
-
-    /** Whether this is named after the output, given that it lies in the same directory. */
-    boolean isOf(ForeignOutput output) {
+    @Override
+    public boolean isOf(DirectoryOutput output) {
         return nameOf(uri).equals(nameOf(output.hiddenPrefix() + RUN + id()));
-    }
-
-    /** The same for all URIs that lead here. */
-    String id() {
-        return uri.substring(uri.length() - ID_LENGTH);
     }
 
     private String nameOf(String other) {
         return storage.name(new Entry(other, true, 0, ""));
     }
 
-    boolean isOwn() throws IOException {
+    @Override
+    public boolean isOwn() throws IOException {
         return storage.isOwn(uri);
     }
 
-    boolean exists() throws IOException {
+    @Override
+    public boolean exists() throws IOException {
         return storage.stat(uri).isPresent();
     }
 

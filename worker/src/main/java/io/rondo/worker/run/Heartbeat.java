@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Heartbeat implements Hold {
     static final Duration DEAD_AFTER = Duration.ofMinutes(2);
+    static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final String ALIVE = "alive-";
     private static final Pattern NAME = Pattern.compile(ALIVE + "[0-9]{1,18}");
 

@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /** A hold by a lock of the operating system, which lasts while the process is stopped, and ends when it dies. */
 final class LockedFile implements Hold {
+    static final String NAME = "lock";
+
     private static final Logger LOG = LoggerFactory.getLogger(LockedFile.class);
 
     /** The names of this process's places. It must not test their locks: closing any channel to a file releases them. */
@@ -57,7 +59,7 @@ final class LockedFile implements Hold {
     }
 
     private boolean lock() throws IOException {
-        Path file = directory.resolve("lock");
+        Path file = directory.resolve(NAME);
         try {
             channel = FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);

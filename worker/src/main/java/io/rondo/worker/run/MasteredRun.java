@@ -74,9 +74,7 @@ final class MasteredRun {
     }
 
     private synchronized Report keepReceipt(RunOutput step, Report report) {
-        if (report instanceof Report.OutputDone done
-                && outputs.get(step.output()).isSink()
-                && step.call() > calls.getOrDefault(step.output(), 0L)) {
+        if (report instanceof Report.OutputDone done && step.call() > calls.getOrDefault(step.output(), 0L)) {
             calls.put(step.output(), step.call());
             receipts.put(step.output(), done.receipt());
         }

@@ -9,6 +9,8 @@ import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,12 +35,12 @@ public final class Recovery {
 
     private final RunSites sites;
     private final Consumer<Recovered> listener;
-    private final Map<String, DirectoryPlace> found = new LinkedHashMap<>();
+    private final Map<String, RunPlace> found = new LinkedHashMap<>();
     private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
     /** The places in the way that belong to other users. */
-    private final List<DirectoryPlace> foreign = new ArrayList<>();
+    private final List<RunPlace> foreign = new ArrayList<>();
     /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
-    private final Map<DirectoryPlace, Recovered> unreported = new LinkedHashMap<>();
+    private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
     public interface Programs {
@@ -60,7 +62,7 @@ public final class Recovery {
      */
     List<Recovered> before(List<String> directories, Sinks sinks) {
         List<RunRecord.SinkGroup> groups = List.copyOf(sinks.groups().values());
-        Predicate<DirectoryPlace> related = place -> !groups.isEmpty() && writesOnlyTo(groups, place);
+        Predicate<RunPlace> related = place -> !groups.isEmpty() && writesOnlyTo(groups, place);
         for (String uri : directories) {
             if (!StoreUri.isInStore(uri)) {
                 try {
@@ -103,7 +105,7 @@ public final class Recovery {
 
     /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */
     public List<Recovered> at(String uri, Programs programs) throws IOException {
-        Optional<DirectoryPlace> named = sites.at(uri.replaceFirst("/$", ""));
+        Optional<RunPlace> named = sites.at(uri.replaceFirst("/$", ""));
         if (named.isPresent() && named.get().exists()) {
             found.put(named.get().id(), named.get());
         } else {
@@ -128,22 +130,21 @@ public final class Recovery {
         return all;
     }
 
-    private void findOf(String uri, Predicate<DirectoryPlace> related) throws IOException {
-        ForeignOutput output = sites.output(uri);
+    private void findOf(String uri, Predicate<RunPlace> related) throws IOException {
+        DirectoryOutput output = sites.output(uri);
         Optional<ForeignOutput.Owner> holder = output.holder();
         holder.ifPresent(owner -> holders.put(uri, owner));
-        Optional<DirectoryPlace> named = holder.flatMap(sites::namedBy);
+        Optional<RunPlace> named = holder.flatMap(sites::namedBy);
         if (named.isPresent()) {
             consider(named.get(), place -> true, place -> true);
         }
         // No reservation names a run that died before its first one, or after its last one.
-        Predicate<DirectoryPlace> ofOutput = place -> place.isOf(output);
+        Predicate<RunPlace> ofOutput = place -> place.isOf(output);
         findIn(uri.substring(0, uri.lastIndexOf('/') + 1), ofOutput.or(related), ofOutput);
     }
 
-    private void findIn(String directory, Predicate<DirectoryPlace> wanted, Predicate<DirectoryPlace> inTheWay)
-            throws IOException {
-        for (DirectoryPlace place : sites.in(directory)) {
+    private void findIn(String directory, Predicate<RunPlace> wanted, Predicate<RunPlace> inTheWay) throws IOException {
+        for (RunPlace place : sites.in(directory)) {
             consider(place, wanted, inTheWay);
         }
     }
@@ -152,8 +153,7 @@ public final class Recovery {
      * @param wanted asked about a place of this user
      * @param inTheWay asked about that of another, and must go by its name alone
      */
-    private void consider(DirectoryPlace place, Predicate<DirectoryPlace> wanted, Predicate<DirectoryPlace> inTheWay)
-            throws IOException {
+    private void consider(RunPlace place, Predicate<RunPlace> wanted, Predicate<RunPlace> inTheWay) throws IOException {
         if (place.isOwn()) {
             if (wanted.test(place)) {
                 found.putIfAbsent(place.id(), place);
@@ -175,7 +175,7 @@ public final class Recovery {
     }
 
     /** Also true without a record, since such a place has only to be removed. */
-    private static boolean writesOnlyTo(List<RunRecord.SinkGroup> sinks, DirectoryPlace place) {
+    private static boolean writesOnlyTo(List<RunRecord.SinkGroup> sinks, RunPlace place) {
         try {
             Optional<RunRecord> run = new RunLog(place).record();
             return run.isEmpty()
@@ -189,7 +189,7 @@ public final class Recovery {
 
     private List<Recovered> recoverAll(Programs programs) {
         List<Recovered> all = new ArrayList<>();
-        for (DirectoryPlace place : found.values()) {
+        for (RunPlace place : found.values()) {
             try (place) {
                 Optional<Recovered> recovered = recover(place, programs);
                 recovered.ifPresent(all::add);
@@ -208,7 +208,7 @@ public final class Recovery {
         return all;
     }
 
-    private Optional<Recovered> recover(DirectoryPlace place, Programs programs) throws IOException {
+    private Optional<Recovered> recover(RunPlace place, Programs programs) throws IOException {
         RunLog log = new RunLog(place);
         if (!place.takeOver()) {
             return recordOfLiving(log).map(run -> new Recovered(run, Recovered.Outcome.RUNNING, Map.of(), List.of()));
@@ -283,7 +283,7 @@ public final class Recovery {
     /** A run removes its place after its reservations, so one that outlasts its place will never go by itself. */
     private void requireRecord(String uri, ForeignOutput.Owner holder) {
         try {
-            Optional<DirectoryPlace> place = sites.namedBy(holder);
+            Optional<RunPlace> place = sites.namedBy(holder);
             if (place.isPresent()
                     && !place.get().exists()
                     && sites.output(uri).holder().equals(Optional.of(holder))) {
@@ -299,7 +299,9 @@ public final class Recovery {
     }
 
     private String hiddenFiles(String uri) {
-        return ShellWords.path(readable(sites.output(uri).hiddenPrefix())) + "*";
+        return sites.isInBucket(uri)
+                ? ShellWords.path(uri + "/" + BucketLayout.HIDDEN)
+                : ShellWords.path(readable(sites.output(uri).hiddenPrefix())) + "*";
     }
 
     /** The command that recovers a run. */

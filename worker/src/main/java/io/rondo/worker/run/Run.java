@@ -75,8 +75,10 @@ final class Run {
     private RunRecord describe(String job) {
         ProgramCode code = submission.code();
         // The argument of a lambda is what it has captured, in which no password could be recognised.
+        // In a bucket, all who may read the output could read the arguments.
         boolean withheld = !sinks.isEmpty()
-                && (submission.settings().containsKey(JobSubmission.SHARED_CLASSES)
+                && (place instanceof BucketPlace
+                        || submission.settings().containsKey(JobSubmission.SHARED_CLASSES)
                         || !code.shownArguments().equals(code.arguments()));
         return new RunRecord(
                 place.uri(),

@@ -74,7 +74,7 @@ final class RunLog {
     }
 
     void markPublished(RunRecord run) throws IOException {
-        if (!run.writesOneDirectory()) {
+        if (!run.writesOneDirectory() || place instanceof BucketPlace) {
             place.mark(PUBLISHED);
         }
     }

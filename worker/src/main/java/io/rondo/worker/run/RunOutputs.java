@@ -6,6 +6,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.Participant;
+import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -73,12 +74,13 @@ final class RunOutputs {
             if (sinks.containsKey(output)) {
                 receipts.put(output, call(number -> sinks.get(output).prepare(number, written)));
             } else if (RunRecord.isDirectory(run.outputs().get(output))) {
-                directory(run.outputs().get(output))
+                String receipt = directory(run.outputs().get(output))
                         .prepare(
                                 chosen.stream()
                                         .flatMap(manifest -> manifest.files(output).stream())
                                         .toList(),
                                 counters);
+                receipts.put(output, receipt);
             }
         }
         return new Decision(true, receipts, counters);
@@ -96,18 +98,22 @@ final class RunOutputs {
                         .publish(number, decision.committed(output).orElseThrow()));
                 FaultPoint.SINK_PUBLISHED.reached();
             } else if (RunRecord.isDirectory(run.outputs().get(output))) {
-                publish(directory(run.outputs().get(output)));
+                publish(
+                        directory(run.outputs().get(output)),
+                        decision.committed(output).orElseThrow());
             }
         }
         log.markPublished(run);
     }
 
-    private void publish(ForeignOutput output) throws IOException {
+    private void publish(DirectoryOutput output, String receipt) throws IOException {
         try {
-            output.publish();
+            output.publish(receipt);
         } catch (NoSuchFileException e) {
             // A recovery may find that the run has published and cleaned, and that the output was removed since.
-            if (!recovering || !run.writesOneDirectory() || !output.ready().equals(e.getFile())) {
+            if (!recovering
+                    || !run.writesOneDirectory()
+                    || !(output instanceof ForeignOutput files && files.ready().equals(e.getFile()))) {
                 throw e;
             }
         }
@@ -153,7 +159,7 @@ final class RunOutputs {
         }
     }
 
-    private ForeignOutput directory(OutputTarget target) {
+    private DirectoryOutput directory(OutputTarget target) {
         return sites.output(target, run.owner());
     }
 

@@ -1,14 +1,38 @@
 package io.rondo.worker.run;
 
+import io.rondo.worker.commit.DirectoryOutput;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * The durable entries of one run. Nothing here needs a rename, so that a store with conditional writes can be such a
- * place too. Closing ends this process's hold, and leaves the entries.
+ * The durable entries of one run, in {@code .NAME.rondo-run-ID/} beside the output NAME.
+ * Closing ends this process's hold, and leaves the entries.
  */
 interface RunPlace extends AutoCloseable {
+    String RUN = "run-";
+    int ID_LENGTH = 36;
+    Pattern NAME = Pattern.compile("(?s)\\..*\\.rondo-" + RUN + "[0-9a-f-]{" + ID_LENGTH + "}");
+
+    /** Whether the last part of a path is the name of a place. Nothing else may be taken for one, and deleted. */
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
     String uri();
+
+    /** The same for all URIs that lead here. */
+    default String id() {
+        return uri().substring(uri().length() - ID_LENGTH);
+    }
+
+    /** Whether this is named after the output, given that it lies in the same directory. */
+    boolean isOf(DirectoryOutput output);
+
+    /** Whether this user may follow its record without being asked. */
+    boolean isOwn() throws IOException;
+
+    boolean exists() throws IOException;
 
     /**
      * Takes the hold on the place if no living process has it. A wrong guess does not break the commit, since only the

@@ -40,7 +40,7 @@ public record RunRecord(
 
     /**
      * Whether the run writes one directory and nothing else. That lies beside the record, so if its prepared files are
-     * gone it was published, and the commonest job can do without a durable note of that.
+     * gone it was published, and the commonest job can do without a durable note of that, unless it is in a bucket.
      */
     boolean writesOneDirectory() {
         return outputs.size() == 1 && isDirectory(outputs.get(0));

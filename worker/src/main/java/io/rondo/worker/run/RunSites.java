@@ -7,19 +7,23 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
+import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Makes and finds the places of runs: beside a run's first directory or, if it writes only to sinks, in {@code
- * rondo.run-directory}.
+ * Makes and finds the places of runs: beside a run's first output in a bucket, which other machines reach too; else
+ * beside its first directory; and if it writes only to sinks, in {@code rondo.run-directory}.
  */
 public final class RunSites {
     private static final ForeignOutput.Owner NOBODY = new ForeignOutput.Owner("", "");
@@ -57,26 +61,42 @@ public final class RunSites {
         String beside = outputs.stream()
                 .filter(RunRecord::isDirectory)
                 .map(OutputTarget::uri)
+                .sorted(Comparator.comparing(uri -> !isInBucket(uri)))
                 .findFirst()
                 .orElseGet(() -> runDirectory() + "/sinks");
-        return DirectoryPlace.makeBeside(output(beside), storage(beside), clock);
+        if (storages.apply(beside) instanceof BucketStorage bucket) {
+            return BucketPlace.makeBeside(output(beside), bucket, clock);
+        }
+        OutputStorage storage = storage(beside);
+        return DirectoryPlace.makeBeside(
+                new ForeignOutput(storage, new OutputTarget("", beside, false), NOBODY), storage, clock);
+    }
+
+    boolean isInBucket(String uri) {
+        return storages.apply(uri) instanceof BucketStorage;
     }
 
     /** The places in a directory, whether their runs are dead or alive. */
-    List<DirectoryPlace> in(String directory) throws IOException {
-        return DirectoryPlace.in(storage(directory), directory, clock);
+    List<RunPlace> in(String directory) throws IOException {
+        return storages.apply(directory) instanceof BucketStorage bucket
+                ? BucketPlace.in(bucket, directory, clock)
+                : DirectoryPlace.in(storage(directory), directory, clock);
     }
 
     /** The place that a reservation names; empty for that of a cluster's job or of an earlier release. */
-    Optional<DirectoryPlace> namedBy(ForeignOutput.Owner holder) {
+    Optional<RunPlace> namedBy(ForeignOutput.Owner holder) {
         return at(holder.run());
     }
 
     /** Empty unless the URI ends in the name of a place. */
-    Optional<DirectoryPlace> at(String uri) {
-        return DirectoryPlace.isName(uri.substring(uri.lastIndexOf('/') + 1))
-                ? Optional.of(new DirectoryPlace(storage(uri), uri, clock))
-                : Optional.empty();
+    Optional<RunPlace> at(String uri) {
+        if (!RunPlace.isName(uri.substring(uri.lastIndexOf('/') + 1))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                storages.apply(uri) instanceof BucketStorage bucket
+                        ? new BucketPlace(bucket, uri, clock)
+                        : new DirectoryPlace(storage(uri), uri, clock));
     }
 
     /** Whether all directories among the outputs are known to be there. */
@@ -84,7 +104,7 @@ public final class RunSites {
         try {
             for (OutputTarget output : outputs) {
                 if (RunRecord.isDirectory(output)
-                        && storage(output.uri()).stat(output.uri()).isEmpty()) {
+                        && !BucketLayout.isTaken(storages.apply(output.uri()), output.uri())) {
                     return false;
                 }
             }
@@ -95,12 +115,12 @@ public final class RunSites {
     }
 
     /** An output as somebody sees it who has not reserved it. */
-    ForeignOutput output(String uri) {
+    DirectoryOutput output(String uri) {
         return output(new OutputTarget("", uri, false), NOBODY);
     }
 
-    ForeignOutput output(OutputTarget target, ForeignOutput.Owner owner) {
-        return new ForeignOutput(storage(target.uri()), target, owner);
+    DirectoryOutput output(OutputTarget target, ForeignOutput.Owner owner) {
+        return DirectoryOutput.of(storages.apply(target.uri()), target, owner);
     }
 
     private OutputStorage storage(String uri) {

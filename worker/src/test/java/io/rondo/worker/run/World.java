@@ -230,7 +230,8 @@ final class World implements Clock {
             List<OutputFiles> written = new ArrayList<>();
             for (OutputTarget target : submission.outputs()) {
                 if (!target.isSink()) {
-                    String uri = sites.output(target, new ForeignOutput.Owner(submission.submission(), "j1-1"))
+                    String uri = new ForeignOutput(
+                                    storage, target, new ForeignOutput.Owner(submission.submission(), "j1-1"))
                             .privateFile(attempt, "0");
                     storage.create(uri).close();
                     written.add(new OutputFiles(

@@ -19,10 +19,14 @@ import java.util.regex.Pattern;
  * unless the path contains them. An instance lists each directory once, and so does not see later changes.
  */
 final class InputFiles {
+    /** An output in a bucket may be replaced while it is listed. */
+    private static final int MAX_LISTINGS = 3;
+
     private final Function<String, Storage> storages;
     private final Function<String, String> resolve;
-    private final Listings listings = new Listings();
-    private final TableDirectories tables = new TableDirectories(listings);
+    private Listings listings;
+    private TableDirectories tables;
+    private BucketOutputs outputs;
 
     /**
      * @param storages finds the storage of a URI
@@ -31,6 +35,13 @@ final class InputFiles {
     InputFiles(Function<String, Storage> storages, Function<String, String> resolve) {
         this.storages = storages;
         this.resolve = resolve;
+        forgetListings();
+    }
+
+    private void forgetListings() {
+        listings = new Listings();
+        tables = new TableDirectories(listings);
+        outputs = new BucketOutputs(listings);
     }
 
     /** A file or directory and its storage. */
@@ -41,17 +52,30 @@ final class InputFiles {
      * without data is allowed. Throws USER {@code input-missing} if the path, or one of several, matches nothing.
      */
     List<Found> of(String path) throws IOException {
+        for (int listing = 1; ; listing++) {
+            try {
+                return listed(path);
+            } catch (BucketOutputs.Incomplete e) {
+                if (listing == MAX_LISTINGS) {
+                    throw RondoException.user("input-unreadable", e.getMessage());
+                }
+                forgetListings();
+            }
+        }
+    }
+
+    private List<Found> listed(String path) throws IOException {
         Optional<Found> there = find(path);
         List<Found> files = new ArrayList<>();
         if (there.isPresent()) {
             collect(there.get(), files);
-            return files;
+            return there.get().file().directory() ? outputs.whole(files) : files;
         }
         List<String> parts = GlobPattern.parts(path);
         if (parts.size() > 1) {
             for (String part : parts) {
                 if (!part.isEmpty()) {
-                    files.addAll(of(part));
+                    files.addAll(listed(part));
                 }
             }
             return files;
@@ -73,7 +97,7 @@ final class InputFiles {
         for (Found found : matching.values()) {
             collect(found, files);
         }
-        return files;
+        return outputs.whole(files);
     }
 
     /** A directory with nothing but _SUCCESS is a day without data, also if it is read with a wildcard. */
@@ -95,6 +119,7 @@ final class InputFiles {
     private void collect(Found found, List<Found> files) throws IOException {
         if (found.file().directory()) {
             tables.requireNoPartition(found.storage(), found.file());
+            outputs.requireFinished(found);
         }
         collect(found, List.of(), files);
     }
@@ -132,6 +157,9 @@ final class InputFiles {
         int names = pattern.lastIndexOf('/', wildcard) + 1;
         List<Found> matching =
                 find(names == 0 ? "." : pattern.substring(0, names)).stream().toList();
+        for (Found start : matching) {
+            outputs.requireFinished(start);
+        }
         String[] steps = pattern.substring(names).split("/");
         for (int i = 0; i < steps.length; i++) {
             if (!steps[i].isEmpty()) {

@@ -17,6 +17,7 @@ import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -305,7 +306,7 @@ public final class JobPlanner {
         String uri = paths.uri(path);
         Storage storage = storages.apply(uri);
         try {
-            if (checksOutputs && !mayExist && storage.stat(uri).isPresent()) {
+            if (checksOutputs && !mayExist && BucketLayout.isTaken(storage, uri)) {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"

@@ -1,5 +1,6 @@
 package io.rondo.engine.planner;
 
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.storage.Storage.Entry;
 import java.io.IOException;
@@ -10,11 +11,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Asks a storage about each path once, however many alternatives of a pattern lead there. For one thread. */
+/** Asks a storage about each path once, however many alternatives of a pattern lead there. A bucket
+ * is asked once for all that lies below a directory. For one thread. */
 final class Listings {
     private final Map<String, Optional<Entry>> entries = new HashMap<>();
     private final Map<String, List<Entry>> children = new HashMap<>();
     private final Map<String, NavigableMap<String, Entry>> names = new HashMap<>();
+    private final Map<String, BucketTree> trees = new HashMap<>();
 
     Optional<Entry> stat(Storage storage, String uri) throws IOException {
         if (!entries.containsKey(uri)) {
@@ -27,9 +30,36 @@ final class Listings {
     List<Entry> list(Storage storage, Entry directory) throws IOException {
         String uri = withoutLastSlash(directory);
         if (!children.containsKey(uri)) {
-            children.put(uri, storage.list(directory.uri()));
+            children.put(
+                    uri,
+                    storage instanceof BucketStorage bucket
+                            ? tree(bucket, uri).children(uri)
+                            : storage.list(directory.uri()));
         }
         return children.get(uri);
+    }
+
+    /** A listing that covers the directory, whose URI has no last slash. */
+    BucketTree tree(BucketStorage bucket, String directory) throws IOException {
+        Optional<BucketTree> known = treeWith(directory + "/");
+        if (known.isPresent()) {
+            return known.get();
+        }
+        BucketTree tree = new BucketTree(bucket, directory + "/");
+        trees.put(directory, tree);
+        return tree;
+    }
+
+    /** The listing that would have an object. Of several it is the innermost, which was made first. */
+    Optional<BucketTree> treeWith(String uri) {
+        int slash = trees.isEmpty() ? -1 : uri.lastIndexOf('/');
+        for (; slash > 0; slash = uri.lastIndexOf('/', slash - 1)) {
+            BucketTree tree = trees.get(uri.substring(0, slash));
+            if (tree != null) {
+                return Optional.of(tree);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The children of a directory whose names begin with a text, by name. */

@@ -39,7 +39,8 @@ final class OutputLocations {
             int path = rest.startsWith("//") ? rest.indexOf('/', 2) : 0;
             // A cluster has one store, whichever address of it the URI has.
             String host = path <= 0 || scheme.equals("rondo") ? "" : rest.substring(2, path);
-            return new Location(scheme, host, names(path < 0 ? "" : rest.substring(path)));
+            return new Location(
+                    scheme.equals("s3a") ? "s3" : scheme, host, names(path < 0 ? "" : rest.substring(path)));
         }
 
         /** Resolves symbolic links in the existing part of the path. */
@@ -93,7 +94,9 @@ final class OutputLocations {
                         "output-unusable",
                         "The output " + outputs.get(i)
                                 + " names no directory. Write a path such as "
-                                + places.get(i).store() + ":/out; the text after // is the name of a host.");
+                                + (places.get(i).store().equals("s3")
+                                        ? "s3://BUCKET/out."
+                                        : places.get(i).store() + ":/out; the text after // is the name of a host."));
             }
             for (String name : places.get(i).names()) {
                 if (places.get(i).store().equals("file") && name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME) {
@@ -116,7 +119,7 @@ final class OutputLocations {
 
     /**
      * Throws if an output is itself an input, even one without files. It may lie inside an input: the input's files are
-     * listed before anything is written, and an unfinished output has a hidden name.
+     * listed before anything is written, and an unfinished output is hidden.
      */
     static void requireOtherThanInputs(List<PlannedOutput> outputs, List<String> inputs) {
         for (String input : inputs) {

@@ -74,6 +74,16 @@ public record TaskManifest(
     /** The files of one output: sealed ones in Rondo's store, private ones elsewhere. */
     public record OutputFiles(int output, List<SealedFile> sealed, List<PrivateFile> files) {}
 
-    /** A file on a foreign store; {@code name} is its name after the publication. */
-    public record PrivateFile(String name, String uri, long length, int crc) {}
+    /**
+     * A file on a foreign store; {@code name} is its name after the publication.
+     *
+     * @param upload in a bucket, the id of the pending upload; else null
+     * @param parts the ETags of that upload's parts
+     */
+    public record PrivateFile(String name, String uri, long length, int crc, String upload, List<String> parts) {
+        /** A file on a file system. */
+        public PrivateFile(String name, String uri, long length, int crc) {
+            this(name, uri, length, crc, null, List.of());
+        }
+    }
 }

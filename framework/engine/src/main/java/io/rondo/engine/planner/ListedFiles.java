@@ -1,0 +1,41 @@
+package io.rondo.engine.planner;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the files in a {@code _SUCCESS} of Rondo's, which is JSON with a line for each. */
+final class ListedFiles {
+    private static final Pattern START =
+            Pattern.compile("\\{\n  \"job\": [^\n]*\n  \"submission\": [^\n]*\n  \"files\": \\[");
+    private static final Pattern FILE =
+            Pattern.compile("\n    \\{\"name\": \"([^\n]*)\", \"length\": ([0-9]{1,18}), \"crc32c\": \"[0-9a-f]{8}\"}");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-f]{4})|([\"\\\\]))");
+
+    private ListedFiles() {}
+
+    /** The length of each file, by its path within the output. Empty if another program has written the content. */
+    static Optional<Map<String, Long>> in(byte[] success) {
+        String text = new String(success, StandardCharsets.UTF_8);
+        if (!START.matcher(text).lookingAt()) {
+            return Optional.empty();
+        }
+        Map<String, Long> lengths = new HashMap<>();
+        for (Matcher file = FILE.matcher(text); file.find(); ) {
+            lengths.put(unescaped(file.group(1)), Long.parseLong(file.group(2)));
+        }
+        return Optional.of(lengths);
+    }
+
+    private static String unescaped(String name) {
+        return ESCAPE.matcher(name)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) == null
+                                ? escape.group(2)
+                                : String.valueOf((char) HexFormat.fromHexDigits(escape.group(1)))));
+    }
+}

@@ -1,0 +1,382 @@
+package io.rondo.tests.buckets;
+
+import static io.rondo.tests.buckets.BucketJobs.S3;
+import static io.rondo.tests.buckets.BucketJobs.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.base.error.RondoException;
+import io.rondo.client.JobFailed;
+import io.rondo.client.Rondo;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.testing.s3.Endpoint;
+import io.rondo.testing.s3.FaultyProxy;
+import io.rondo.testing.s3.ObjectServer;
+import io.rondo.tests.buckets.BucketJobs.Action;
+import io.rondo.worker.commit.BucketOutput;
+import io.rondo.worker.commit.ForeignOutput.Owner;
+import io.rondo.worker.run.Recovered;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Commits to a real server: MinIO, which is the more awkward, or another by {@code -Drondo.object-server=KIND}. */
+@Tag("process")
+class BucketCommitTest {
+    private static final List<String> OLD = List.of("old", "old");
+    private static final List<String> NEW = List.of("new", "new");
+    private static final long AN_HOUR = 3_600_000;
+
+    private static ObjectServer server;
+    private static Endpoint.Restore settings;
+
+    private String bucket;
+    private String output;
+    /** MinIO lists those of all buckets. */
+    private List<String> otherUploads;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        server = new ObjectServer(ObjectServer.Kind.valueOf(System.getProperty("rondo.object-server", "MINIO")));
+        settings = server.useInThisJvm();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        if (server != null) {
+            settings.close();
+            server.close();
+        }
+    }
+
+    @BeforeEach
+    void makeBucket() {
+        bucket = server.newBucket();
+        output = "s3://" + bucket + "/x/out";
+        otherUploads = server.pendingUploads(bucket);
+    }
+
+    /** One job's steps, as a worker takes them. */
+    private final class Commit {
+        private final Owner owner = new Owner(UUID.randomUUID().toString(), "j1-1");
+        private final String version;
+        private List<PrivateFile> files;
+        private String receipt;
+
+        Commit(String version) {
+            this.version = version;
+        }
+
+        BucketOutput on(BucketStorage storage) {
+            return new BucketOutput(storage, new OutputTarget("", output, true), owner);
+        }
+
+        /** Takes the steps from one up to another: 0 reserves, 1 prepares, 2 publishes and 3 cleans. */
+        Commit take(int from, int to) throws IOException {
+            for (int step = from; step < to; step++) {
+                String prepared = step(step, S3);
+                receipt = step == 1 ? prepared : receipt;
+                files = step == 0 ? BucketJobs.attempts(S3, output, owner.submission(), version) : files;
+            }
+            return this;
+        }
+
+        String step(int step, BucketStorage storage) throws IOException {
+            switch (step) {
+                case 0 -> on(storage).reserve();
+                case 1 -> {
+                    return on(storage).prepare(files, Map.of());
+                }
+                case 2 -> on(storage).publish(receipt);
+                default -> on(storage).clean();
+            }
+            return "";
+        }
+    }
+
+    private void assertOnly(List<String> version, String when) throws IOException {
+        assertEquals(version, read(output), when);
+        assertEquals(version.size() + 1, server.keys(bucket).size(), when + ": " + server.keys(bucket));
+        assertEquals(otherUploads, server.pendingUploads(bucket), when);
+    }
+
+    private static void assertRefused(String code, Executable action) {
+        RondoException refusal = assertThrows(RondoException.class, action);
+        assertEquals(code, refusal.code(), refusal.getMessage());
+    }
+
+    /** Only requests that change something count: a death after one is a death before the next. */
+    @Test
+    void aRunThatDiesBeforeAnyRequestIsFinishedOrUndone() throws IOException {
+        new Commit("v").take(0, 4);
+        List<String> before = List.of("v", "v");
+        AtomicInteger left = new AtomicInteger(-1);
+        for (int changes = 0; left.get() < 0; changes++) {
+            String version = "v" + changes;
+            List<String> after = List.of(version, version);
+            left.set(changes);
+            try {
+                BucketStorage dying = BucketJobs.beforeEachChange(() -> {
+                    if (left.decrementAndGet() < 0) {
+                        throw new IllegalStateException("dead");
+                    }
+                });
+                BucketJobs.run(dying, output, version, () -> {});
+            } catch (IllegalStateException e) {
+                assertEquals("dead", e.getMessage());
+            }
+            boolean decided = server.keys(bucket).stream().anyMatch(key -> key.endsWith("/decision"));
+            List<String> seen = read(output);
+            assertTrue(seen.equals(before) || seen.equals(after), version + ": " + seen);
+
+            BucketJobs.recover(output, AN_HOUR);
+            before = decided || left.get() >= 0 ? after : seen;
+            assertOnly(before, version);
+        }
+    }
+
+    @Test
+    void aStepThatStallsBeforeAnyRequestIsRepeatedAndThenDoesNoHarm() throws IOException {
+        new Commit("old").take(0, 4);
+        for (int number = 0; number < 4; number++) {
+            int step = number;
+            AtomicInteger left = new AtomicInteger(-1);
+            for (int changes = 0; left.get() < 0; changes++) {
+                String version = step + "." + changes;
+                Commit commit = new Commit(version).take(0, step);
+                Action rest = () -> {
+                    assertEquals(2, read(output).size(), version);
+                    commit.take(step, 4);
+                };
+                left.set(changes);
+                try {
+                    commit.step(step, BucketJobs.beforeEachChange(() -> {
+                        if (left.getAndDecrement() == 0) {
+                            rest.run();
+                        }
+                    }));
+                } catch (RondoException | IOException e) {
+                    assertTrue(left.get() < 0, e.toString()); // nobody waits for a late step's report
+                }
+                if (left.get() >= 0) {
+                    rest.run();
+                }
+                assertOnly(List.of(version, version), version);
+            }
+        }
+    }
+
+    @Test
+    void aPublicationThatComesAfterTheNextJobLeavesItsOutput() throws IOException {
+        for (String request : List.of("putIfAbsent", "complete", "putIfMatch", "delete")) {
+            Commit first = new Commit("old").take(0, 2);
+            AtomicBoolean stalled = new AtomicBoolean();
+            try {
+                first.step(2, BucketJobs.before(Set.of(request), () -> {
+                    if (!stalled.getAndSet(true)) {
+                        first.take(2, 4);
+                        new Commit("new").take(0, 4);
+                    }
+                }));
+            } catch (RondoException e) {
+                assertTrue(e.code().matches("output-damaged|destination-in-the-way"), e.toString());
+            }
+            assertOnly(NEW, request);
+        }
+    }
+
+    @Test
+    void aLivingRunIsLeftAloneAndOneThatIsTakenForDeadCannotCommit() throws IOException {
+        BucketJobs.run(S3, output, "old", () -> {
+            assertEquals(
+                    Recovered.Outcome.RUNNING,
+                    BucketJobs.recover(output.replace("s3:", "s3a:"), 0).get(0).outcome());
+            assertRefused("output-reserved", () -> BucketJobs.run(S3, output, "rival", () -> {}));
+        });
+        assertOnly(OLD, "left alone");
+        assertRefused(
+                "run-taken-over", () -> BucketJobs.run(S3, output, "new", () -> BucketJobs.recover(output, AN_HOUR)));
+        assertOnly(OLD, "taken over");
+    }
+
+    @Test
+    void aJobThatHasLostItsReservationKeepsOthersOutOrFails() throws IOException {
+        Commit prepared = new Commit("old").take(0, 2);
+        server.delete(bucket, "x/out/_rondo/reserved");
+        assertRefused("output-reserved", () -> new Commit("rival").take(0, 1));
+        prepared.take(2, 4);
+
+        Commit running = new Commit("new").take(0, 1);
+        server.delete(bucket, "x/out/_rondo/reserved");
+        assertRefused("output-reserved", () -> running.take(1, 2));
+        running.take(3, 4);
+        assertOnly(OLD, "at the end");
+    }
+
+    @Test
+    void anAbortedUploadIsNoticedBeforeAndAfterTheDecision() throws IOException {
+        Commit commit = new Commit("new").take(0, 2);
+        S3.abort(new BucketStorage.Upload(
+                commit.files.get(1).uri(), commit.files.get(1).upload()));
+        assertRefused("output-damaged", () -> commit.take(1, 2));
+        assertRefused("output-damaged", () -> commit.take(2, 3));
+    }
+
+    @Test
+    void anOutputIsNotReadBeforeItsSuccessFile() throws IOException {
+        Commit commit = new Commit("new").take(0, 2);
+        assertRefused("input-unfinished", () -> read(output));
+        assertRefused("input-unfinished", () -> read(output + "/*.txt"));
+        assertEquals(List.of(), read("s3://" + bucket + "/x"));
+        commit.step(2, BucketJobs.before(Set.of("putIfAbsent"), () -> {
+            for (String path : List.of("", "/*.txt", "/a=*", "/a=\"ü %2F")) {
+                assertRefused("input-unfinished", () -> read(output + path));
+            }
+            assertRefused("input-unfinished", () -> read("s3://" + bucket));
+        }));
+        assertEquals(NEW, read(output));
+    }
+
+    @Test
+    void exactlyTheFilesOfTheSuccessFileAreRead() throws IOException {
+        Commit commit = new Commit("new").take(0, 4);
+        server.put(bucket, "x/out/stray.txt", "stray");
+        assertEquals(NEW, read(output));
+        assertEquals(List.of("new"), read("s3://" + bucket + "/*/o?t/*.txt"));
+        assertEquals(List.of("stray"), read(output + "/stray.txt"));
+
+        AtomicInteger listings = new AtomicInteger();
+        BucketJobs.plan(BucketJobs.before(Set.of("list", "listTree"), listings::incrementAndGet), output + "/*/*");
+        assertEquals(1, listings.get());
+
+        S3.delete(List.of(commit.files.get(0).uri()));
+        assertRefused("input-unreadable", () -> read(output));
+    }
+
+    @Test
+    void anOutputThatIsReplacedAfterItsListingIsListedAgain() throws IOException {
+        new Commit("old").take(0, 4);
+        AtomicBoolean replaced = new AtomicBoolean();
+        BucketStorage overtaken = BucketJobs.before(Set.of("get"), () -> {
+            if (!replaced.getAndSet(true)) {
+                new Commit("new").take(0, 4);
+            }
+        });
+        assertEquals(BucketJobs.plan(overtaken, output), BucketJobs.plan(S3, output));
+    }
+
+    @Test
+    void onlyWhatAJobWroteIsOverwritten() throws IOException {
+        server.put(bucket, "x/out/thesis.txt", "mine");
+        assertRefused("output-exists", () -> new Commit("new").take(0, 1));
+        assertEquals(List.of("x/out/thesis.txt"), server.keys(bucket));
+
+        server.put(bucket, "x/out/_SUCCESS", "");
+        Commit commit = new Commit("new").take(0, 2);
+        assertEquals(List.of("mine"), read(output));
+        commit.step(
+                2,
+                BucketJobs.before(Set.of("putIfMatch"), () -> assertRefused("input-unfinished", () -> read(output))));
+        commit.take(3, 4);
+        assertOnly(NEW, "over another program's output");
+    }
+
+    @Test
+    void aServerThatIgnoresConditionsIsRefused() throws IOException {
+        try (FaultyProxy proxy = new FaultyProxy(server)) {
+            proxy.on("PutObject").dropConditions();
+            Endpoint.Restore direct = proxy.useInThisJvm();
+            try (direct) {
+                assertRefused("output-unusable", () -> BucketJobs.run(S3, output, "new", () -> {}));
+            }
+        }
+        assertEquals(List.of(), server.keys(bucket));
+    }
+
+    static final class Numbers implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            long pole = Long.parseLong(args.get(1));
+            plan.read(Range.of(100, 3))
+                    .mapWithKey((id, nothing) -> 100 / (id - pole))
+                    .write(Text.table(args.get(0)));
+        }
+    }
+
+    static final class Copy implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void wholeJobsWriteReplaceAndRead() throws Exception {
+        try (Rondo rondo = Rondo.embedded(Map.of())) {
+            rondo.run(Numbers.class, output, "-1");
+            List<String> first = read(output);
+            assertEquals(100, String.join("", first).lines().count());
+            assertEquals(
+                    "output-exists",
+                    assertThrows(JobFailed.class, () -> rondo.run(Numbers.class, output, "-2"))
+                            .code());
+            assertThrows(JobFailed.class, () -> rondo.overwrite().run(Numbers.class, output, "99"));
+            assertOnly(first, "after a division by zero");
+
+            rondo.overwrite().run(Numbers.class, output, "-2");
+            assertFalse(first.equals(read(output)));
+            assertOnly(read(output), "after replacing");
+
+            String alias = output.replace("s3:", "s3a:");
+            assertEquals(
+                    "output-is-input",
+                    assertThrows(JobFailed.class, () -> rondo.overwrite().run(Copy.class, output, alias))
+                            .code());
+            rondo.run(Copy.class, output, alias + "2");
+            assertEquals(100, String.join("", read(output + "2")).lines().count());
+        }
+    }
+
+    static final class ByColumn implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<Long, Long> numbers = plan.read(Range.of(120, 2)).mapWithKey((id, nothing) -> id);
+            numbers.write(Text.table(args.get(0)), "rest", id -> id % 20 + " é/");
+            numbers.filter(id -> id < 0).write(Text.table(args.get(0) + "-empty"));
+        }
+    }
+
+    @Test
+    void aClusterWritesDirectoriesByColumnAndEmptyFiles() throws Exception {
+        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
+            cluster.run(ByColumn.class, 1, output);
+            cluster.run(ByColumn.class, 1, true, output);
+        }
+        assertEquals(120, String.join("", read(output)).lines().distinct().count());
+        assertEquals(List.of("", ""), read(output + "-empty"));
+        assertEquals(40 + 1 + 2 + 1, server.keys(bucket).size());
+        assertEquals(otherUploads, server.pendingUploads(bucket));
+    }
+}

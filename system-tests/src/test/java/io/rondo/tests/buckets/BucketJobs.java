@@ -1,0 +1,156 @@
+package io.rondo.tests.buckets;
+
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.api.io.FileSlice;
+import io.rondo.base.config.Settings;
+import io.rondo.base.time.Clock;
+import io.rondo.engine.planner.JobPlanner;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planner.WholeFiles;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskManifest;
+import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.submit.Artifacts;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.s3.S3Storage;
+import io.rondo.worker.run.DriverCommit;
+import io.rondo.worker.run.Recovered;
+import io.rondo.worker.run.Recovery;
+import io.rondo.worker.run.RunSites;
+import io.rondo.worker.run.RunStart;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The commits of jobs that have no tasks to wait for, on whichever server this JVM uses. */
+final class BucketJobs {
+    static final BucketStorage S3 = new S3Storage();
+
+    private static final Settings SETTINGS = Settings.of(Map.of());
+    private static final Set<String> CHANGES =
+            Set.of("put", "putIfAbsent", "putIfMatch", "delete", "beginUpload", "complete", "abort");
+
+    private BucketJobs() {}
+
+    interface Action {
+        void run() throws IOException;
+    }
+
+    /** A storage that acts before each request that changes something, and sends one request at a time. */
+    static BucketStorage beforeEachChange(Action action) {
+        return before(CHANGES, action);
+    }
+
+    static BucketStorage before(Set<String> methods, Action action) {
+        return (BucketStorage) Proxy.newProxyInstance(
+                BucketJobs.class.getClassLoader(), new Class<?>[] {BucketStorage.class}, (proxy, method, arguments) -> {
+                    synchronized (proxy) {
+                        if (methods.contains(method.getName())) {
+                            action.run();
+                        }
+                        try {
+                            return method.invoke(S3, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    }
+                });
+    }
+
+    static final class Job implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Range.of(1, 1)).write(Text.table(args.get(0)));
+        }
+    }
+
+    /** Runs as Spark's driver does, and replaces the output. */
+    static void run(BucketStorage storage, String output, String version, Action beforeDecision) throws IOException {
+        RunStart start = new RunStart(new RunSites(uri -> storage, SETTINGS, Clock.SYSTEM), Runnable::run);
+        try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
+            JobRequest request = JobRequest.of(program, List.of(output), List.of(), Map.of(), SETTINGS, true);
+            JobPlanner.PlannedJob job =
+                    new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, target -> {}, start);
+            JobSubmission submission = JobPreparation.submission(request, job, new Artifacts(null, true));
+            start.done(submission);
+            try (DriverCommit commit = start.commit(submission)) {
+                commit.reserve("j1-1");
+                List<PrivateFile> files = attempts(storage, output, submission.submission(), version);
+                AttemptId attempt = new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0);
+                commit.prepare(
+                        List.of(new TaskManifest(attempt, List.of(new OutputFiles(0, List.of(), files)), Map.of())),
+                        Map.of());
+                beforeDecision.run();
+                commit.commit();
+            }
+        }
+    }
+
+    /** Returns two files, and leaves a lost attempt's too. */
+    static List<PrivateFile> attempts(BucketStorage storage, String output, String submission, String version)
+            throws IOException {
+        upload(storage, output, BucketLayout.uniquePath("part-m-00000", submission), "lost");
+        return List.of(
+                upload(storage, output, BucketLayout.uniquePath("a=\"ü %2F/part-m-00000", submission), version),
+                upload(storage, output, BucketLayout.uniquePath("part-m-00001.txt", submission), version));
+    }
+
+    private static PrivateFile upload(BucketStorage storage, String output, String name, String text)
+            throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        PendingFile file = storage.beginUpload(storage.resolve(output, name));
+        try (file) {
+            file.write(bytes, 0, bytes.length);
+        }
+        return new PrivateFile(
+                name, file.upload().uri(), bytes.length, 0, file.upload().id(), file.parts());
+    }
+
+    /** As {@code bin/rondo recover} would, so many milliseconds from now. */
+    static List<Recovered> recover(String output, long later) throws IOException {
+        Clock clock = new Clock() {
+            @Override
+            public long millis() {
+                return Clock.SYSTEM.millis() + later;
+            }
+
+            @Override
+            public long nanos() {
+                return Clock.SYSTEM.nanos();
+            }
+        };
+        return new Recovery(new RunSites(uri -> S3, SETTINGS, clock), recovered -> {}).at(output, (run, own) -> {
+            throw new AssertionError("the job has no sinks");
+        });
+    }
+
+    static List<FileSlice> plan(BucketStorage storage, String path) throws IOException {
+        return WholeFiles.of(Text.lines(path), Map.of(), uri -> storage, uri -> uri);
+    }
+
+    /** The content of each file that a job would read. */
+    static List<String> read(String path) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (FileSlice file : plan(S3, path)) {
+            texts.add(new String(S3.get(file.uri()).orElseThrow().bytes(), StandardCharsets.UTF_8));
+        }
+        return texts;
+    }
+}

@@ -1,0 +1,303 @@
+package io.rondo.worker.commit;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.SuccessFile;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.Content;
+import io.rondo.plan.storage.BucketStorage.Upload;
+import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.worker.commit.ForeignOutput.Owner;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * One job's output directory in a bucket, and the steps of its commit. A bucket has no rename, so attempts upload to the
+ * final keys and leave their uploads pending. Rondo's readers follow {@code _SUCCESS}, so the one write of that replaces
+ * the old output by the new one.
+ *
+ * <pre>
+ * NAME/part-r-00000-ID-RANDOM  pending until the decision
+ * NAME/_SUCCESS                written when all uploads are completed, and before the old files are deleted
+ * NAME/_rondo/reserved         exists while a job may write NAME; names that job
+ * NAME/_rondo/ID/plan-RANDOM   all that publishing needs; one for each preparation, whose receipt is its name
+ * </pre>
+ *
+ * ID is the submission's. A late step changes no other job's files: it touches only keys with that ID, the old files
+ * in its plan, and {@code _SUCCESS} on the condition that it is the one in its plan.
+ */
+public final class BucketOutput implements DirectoryOutput {
+    private static final String PLAN = "plan-";
+
+    private final BucketStorage bucket;
+    private final String destination;
+    private final Owner owner;
+    private final boolean overwrite;
+    /** How the URIs of all the destination's objects begin. */
+    private final String inside;
+
+    private final String success;
+    private final String reservation;
+    private final String hiddenOfAll;
+    private final String hidden;
+
+    /**
+     * @param success the content of the new {@code _SUCCESS}
+     * @param oldSuccess the identity of the one that it replaces; empty if there is none
+     * @param oldFiles the URIs of the replaced output's other objects
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Plan(List<PrivateFile> files, byte[] success, String oldSuccess, List<String> oldFiles) {}
+
+    public BucketOutput(BucketStorage bucket, OutputTarget target, Owner owner) {
+        this.bucket = bucket;
+        this.destination = target.uri().replaceFirst("/$", "");
+        this.owner = owner;
+        this.overwrite = target.overwrite();
+        this.inside = BucketLayout.prefix(bucket, destination);
+        this.success = inside + SuccessFile.NAME;
+        this.reservation = inside + BucketLayout.RESERVATION;
+        this.hiddenOfAll = inside + BucketLayout.HIDDEN + "/";
+        this.hidden = hiddenOfAll + owner.submission();
+    }
+
+    @Override
+    public String hiddenPrefix() {
+        return ForeignOutput.hiddenBeside(destination);
+    }
+
+    @Override
+    public void reserve() throws IOException {
+        if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
+            throw exists("It is a file: choose another, or remove it.");
+        }
+        Optional<Owner> holder = holder(); // first, since a server that ignores conditions would replace it
+        if (holder.isEmpty()) {
+            bucket.putIfAbsent(reservation, owner.text().getBytes(StandardCharsets.UTF_8));
+            holder = holder();
+        }
+        if (!isOurs(holder)) {
+            throw ForeignOutput.reservedBy(holder, destination, hiddenOfAll);
+        }
+        FaultPoint.OUTPUT_RESERVED.reached();
+        List<Entry> objects = BucketLayout.objects(bucket, destination);
+        if (objects.stream().anyMatch(object -> isPlan(object) && isOurs(object.uri()))) {
+            return; // this call is late
+        }
+        if (objects.stream().anyMatch(object -> object.uri().equals(success)) && isPublished()) {
+            release(); // later still
+            return;
+        }
+        try {
+            replaced(objects);
+        } catch (RondoException e) {
+            release();
+            throw e;
+        }
+        new BucketRehearsal(bucket, destination, hidden + "/rehearsal-" + UUID.randomUUID()).run();
+    }
+
+    /** Returns the objects of the old output, or throws if they may not be replaced. */
+    private List<Entry> replaced(List<Entry> objects) {
+        // Servers ignore conditions on deleting, so a late cleaning can take the reservation from a prepared job.
+        if (objects.stream().anyMatch(object -> isPlan(object) && !isOurs(object.uri()))) {
+            throw ForeignOutput.reservedBy(Optional.empty(), destination, hiddenOfAll);
+        }
+        List<Entry> old = objects.stream()
+                .filter(object -> !object.uri().startsWith(hiddenOfAll) && !isOurs(object.uri()))
+                .toList();
+        if (!old.isEmpty() && !overwrite) {
+            throw exists("Choose another, remove it, or give --overwrite.");
+        }
+        if (!ForeignOutput.looksLikeOutput(old.stream()
+                .map(object -> object.uri().substring(inside.length()).split("/", 2)[0])
+                .toList())) {
+            throw ForeignOutput.notWrittenByJob(destination);
+        }
+        return old;
+    }
+
+    private RondoException exists(String advice) {
+        return RondoException.user(
+                "output-exists",
+                "The output " + destination + " exists already and nothing in it was touched. " + advice);
+    }
+
+    private boolean isPlan(Entry object) {
+        return object.uri().startsWith(hiddenOfAll) && bucket.name(object).startsWith(PLAN);
+    }
+
+    private boolean isOurs(String uri) {
+        return uri.startsWith(inside) && uri.indexOf(owner.submission(), inside.length()) >= 0;
+    }
+
+    private boolean isOurs(Optional<Owner> holder) {
+        return holder.isPresent() && holder.get().submission().equals(owner.submission());
+    }
+
+    @Override
+    public Optional<Owner> holder() throws IOException {
+        return bucket.get(reservation).map(BucketOutput::text).map(Owner::parse);
+    }
+
+    private boolean isPublished() throws IOException {
+        return bucket.get(success)
+                .filter(content -> SuccessFile.isOf(owner.submission(), text(content)))
+                .isPresent();
+    }
+
+    private static String text(Content content) {
+        return new String(content.bytes(), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
+        List<PrivateFile> files =
+                chosen.stream().sorted(Comparator.comparing(PrivateFile::name)).toList();
+        forEach(files, this::verify);
+        FaultPoint.OUTPUT_GATHERED.reached();
+        List<Entry> old = replaced(BucketLayout.objects(bucket, destination));
+        Plan plan = new Plan(
+                files,
+                successOf(files, counters),
+                old.stream()
+                        .filter(object -> object.uri().equals(success))
+                        .map(Entry::identity)
+                        .findAny()
+                        .orElse(""),
+                old.stream().map(Entry::uri).filter(uri -> !uri.equals(success)).toList());
+        String receipt = PLAN + UUID.randomUUID();
+        bucket.put(hidden + "/" + receipt, Wire.of(Plan.class).encode(plan));
+        if (!isOurs(holder())) { // only now, so that either this or the next job's reservation sees the other
+            bucket.delete(List.of(hidden + "/" + receipt));
+            throw RondoException.user(
+                    "output-reserved",
+                    "The job has lost its reservation " + reservation + ", so it cannot commit. Run it again.");
+        }
+        FaultPoint.OUTPUT_READY.reached();
+        return receipt;
+    }
+
+    private void verify(PrivateFile file) throws IOException {
+        if (!isOurs(file.uri()) // the job's code could name any upload
+                || !ForeignOutput.staysInside(file.name())
+                || !file.uri().equals(bucket.resolve(destination, file.name()))) {
+            throw damaged("cannot take " + file.uri() + " as " + file.name() + ".");
+        }
+        if (!bucket.partsOf(upload(file)).equals(Optional.of(file.parts()))) {
+            throw damaged("has lost the upload of " + file.name() + ". If the bucket has a rule that aborts"
+                    + " incomplete uploads, it must leave a job enough time. Run the job again.");
+        }
+    }
+
+    private byte[] successOf(List<PrivateFile> files, Map<String, Long> counters) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        List<SuccessFile.Part> parts = files.stream()
+                .map(file -> new SuccessFile.Part(file.name(), file.length(), file.crc()))
+                .toList();
+        SuccessFile.write(owner.job(), owner.submission(), parts, counters, bytes::write);
+        return bytes.toByteArray();
+    }
+
+    @Override
+    public void publish(String receipt) throws IOException {
+        Optional<Content> stored = bucket.get(hidden + "/" + receipt);
+        boolean published = isPublished();
+        if (stored.isEmpty()) {
+            if (published) {
+                return;
+            }
+            throw damaged("is committed, but cannot be published: " + hidden + "/" + receipt + " was removed.");
+        }
+        Plan plan = Wire.of(Plan.class).decode(stored.get().bytes());
+        if (!plan.oldFiles().stream().allMatch(uri -> uri.startsWith(inside))) {
+            throw damaged("has a plan that would delete objects elsewhere.");
+        }
+        if (!published) {
+            forEach(plan.files(), this::complete);
+            FaultPoint.OUTPUT_PUBLISHING.reached();
+            writeSuccess(plan);
+        }
+        FaultPoint.OUTPUT_PUBLISHED.reached();
+        bucket.delete(plan.oldFiles());
+    }
+
+    private void complete(PrivateFile file) throws IOException {
+        if (!bucket.complete(upload(file), file.parts())
+                && bucket.stat(file.uri())
+                        .filter(object -> !object.directory() && object.length() == file.length())
+                        .isEmpty()) {
+            throw damaged("is committed, but its file " + file.name() + " is lost: the upload was aborted, or the"
+                    + " object deleted. The output has to be removed and written anew.");
+        }
+    }
+
+    private void writeSuccess(Plan plan) throws IOException {
+        boolean written =
+                (!plan.oldSuccess().isEmpty() && bucket.putIfMatch(success, plan.oldSuccess(), plan.success()))
+                        || bucket.putIfAbsent(success, plan.success()); // also if somebody has removed the old one
+        if (!written && !isPublished()) {
+            throw new RondoException(
+                    ErrorKind.RETRYABLE,
+                    "destination-in-the-way",
+                    "the job is committed, but somebody else has written " + success
+                            + " meanwhile. Move that away; publication then goes on by itself.");
+        }
+    }
+
+    private RondoException damaged(String how) {
+        return new RondoException(ErrorKind.INTERNAL, "output-damaged", "The output " + destination + " " + how);
+    }
+
+    @Override
+    public void clean() throws IOException {
+        forEach(
+                bucket.uploadsIn(destination).stream()
+                        .filter(upload -> isOurs(upload.uri()))
+                        .toList(),
+                bucket::abort);
+        deleteHidden();
+        FaultPoint.OUTPUT_CLEANING.reached();
+        release();
+        deleteHidden(); // of a late preparation that has still seen the reservation
+        FaultPoint.OUTPUT_CLEANED.reached();
+    }
+
+    private void deleteHidden() throws IOException {
+        bucket.delete(bucket.listTree(hidden).stream().map(Entry::uri).toList());
+    }
+
+    private void release() throws IOException {
+        if (isOurs(holder())) {
+            bucket.delete(List.of(reservation));
+        }
+    }
+
+    private static Upload upload(PrivateFile file) {
+        return new Upload(file.uri(), file.upload());
+    }
+
+    private interface Request<T> {
+        void send(T subject) throws IOException;
+    }
+
+    private static <T> void forEach(List<T> subjects, Request<T> request) throws IOException {
+        try (DiskWaits requests = DiskWaits.ofRequests()) {
+            for (T subject : subjects) {
+                requests.start(() -> request.send(subject));
+            }
+            requests.await();
+        }
+    }
+}
