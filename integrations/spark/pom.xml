@@ -150,6 +150,17 @@
                   </excludes>
                 </filter>
               </filters>
+              <!-- Rondo's libraries load first. A program that uses the SDK in Spark's jars must not get half of ours. -->
+              <relocations>
+                <relocation>
+                  <pattern>software.amazon</pattern>
+                  <shadedPattern>io.rondo.shaded.software.amazon</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.hc</pattern>
+                  <shadedPattern>io.rondo.shaded.org.apache.hc</shadedPattern>
+                </relocation>
+              </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
