@@ -1,24 +1,65 @@
 package io.rondo.s3;
 
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
-/** Reads an object by ranges. */
+/**
+ * Reads a remote file ahead of its reader, within bounded memory. It follows the reader's hints. Without any, it
+ * takes a second read that continues the first to mean the rest of the slice.
+ */
 final class ReadAheadFile implements InputFile {
-    interface Ranges {
-        void read(long position, byte[] target, int length) throws IOException;
+    /** Less if the heap is small for a task on each processor. */
+    private static final long USUAL_MEMORY = Math.max(
+            4 << 20,
+            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / (8L * Runtime.getRuntime().availableProcessors())));
+
+    /** An array of exactly a power of two would, with its header, take one more of the collector's regions. */
+    private static final int ARRAY_HEADER = 64;
+
+    private static final int REQUESTS_AT_ONCE = 8;
+
+    /** What is fetched for a read that no plan foresaw, and how many such pieces are kept. */
+    private static final int GLANCE = 256 << 10;
+
+    private static final int GLANCES_KEPT = 4;
+
+    /** Without hints, at most so many times what has been read is held, since the reader may only want a sample. */
+    private static final int LEAD = 8;
+
+    private final Piece.Source source;
+    private final long length;
+    private final ByteRange slice;
+    private final long memory;
+    private final int largestPiece;
+
+    /** In the order in which they will be read. */
+    private final Deque<ReadPlan> plans = new ArrayDeque<>();
+
+    private final Deque<Piece> glances = new ArrayDeque<>();
+
+    /** The pieces that take memory, the least recently used first. */
+    private final Set<Piece> held = new LinkedHashSet<>();
+
+    private long heldBytes;
+    private boolean hinted;
+    private long bytesRead;
+
+    ReadAheadFile(Piece.Source source, long length, ByteRange slice) {
+        this(source, length, slice, USUAL_MEMORY);
     }
 
-    private final Ranges ranges;
-    private final long length;
-    private final long sliceEnd;
-    private byte[] bytes = new byte[0];
-    private long start;
-
-    ReadAheadFile(Ranges ranges, long length, long sliceEnd) {
-        this.ranges = ranges;
+    ReadAheadFile(Piece.Source source, long length, ByteRange slice, long memory) {
+        this.source = source;
         this.length = length;
-        this.sliceEnd = sliceEnd;
+        this.slice = slice;
+        this.memory = memory;
+        this.largestPiece = (int) (memory / REQUESTS_AT_ONCE) - ARRAY_HEADER;
     }
 
     @Override
@@ -27,21 +68,148 @@ final class ReadAheadFile implements InputFile {
     }
 
     @Override
-    public int read(long position, byte[] target, int offset, int count) throws IOException {
-        if (position >= length) {
-            return -1;
+    public void willRead(List<ByteRange> ranges) {
+        List<ByteRange> within = ranges.stream()
+                .map(range -> new ByteRange(Math.max(0, range.start()), Math.min(length, range.end())))
+                .filter(range -> range.start() < range.end())
+                .toList();
+        if (!hinted) {
+            dropPlansBefore(null);
+            hinted = true;
         }
-        if (position < start || position >= start + bytes.length) {
-            byte[] next = new byte[(int) Math.min(length - position, position < sliceEnd ? 1 << 21 : 1 << 18)];
-            ranges.read(position, next, next.length);
-            bytes = next;
-            start = position;
+        if (!within.isEmpty()) {
+            plans.add(ReadPlan.of(within, largestPiece, memory));
         }
-        int copied = (int) Math.min(count, start + bytes.length - position);
-        System.arraycopy(bytes, (int) (position - start), target, offset, copied);
-        return copied;
     }
 
     @Override
-    public void close() {}
+    public int read(long position, byte[] target, int offset, int count) throws IOException {
+        if (position < 0) {
+            throw new IllegalArgumentException("a read at byte " + position);
+        } else if (position >= length) {
+            return -1;
+        }
+        Piece glance = glanceAt(position);
+        ReadPlan plan = glance == null ? planFor(position) : null;
+        Piece piece = plan != null ? plan.at(position) : glance != null ? glance : newGlance(position, count);
+        hold(piece);
+        if (plan != null) {
+            fetchAhead();
+        }
+        int copied = (int) Math.min(count, piece.end - position);
+        System.arraycopy(bytesOf(piece), (int) (position - piece.start), target, offset, copied);
+        bytesRead += copied;
+        if (plan != null) {
+            plan.read(piece, position, copied).forEach(this::free);
+        }
+        return copied;
+    }
+
+    private byte[] bytesOf(Piece piece) throws IOException {
+        try {
+            return piece.bytes();
+        } catch (IOException | RuntimeException e) {
+            free(piece); // another read asks again
+            throw e;
+        }
+    }
+
+    private Piece glanceAt(long position) {
+        for (Piece glance : glances) {
+            if (glance.covers(position, position + 1) && held.contains(glance)) {
+                return glance;
+            }
+        }
+        return null;
+    }
+
+    /** Null if the read is not foreseen. Plans before the one that foresees it are over. */
+    private ReadPlan planFor(long position) {
+        for (ReadPlan plan : plans) {
+            if (plan.at(position) != null) {
+                dropPlansBefore(plan);
+                return plan;
+            }
+        }
+        boolean continues = glances.stream().anyMatch(glance -> glance.end == position);
+        if (hinted || !continues || position >= slice.end()) {
+            return null;
+        }
+        dropPlansBefore(null);
+        bytesRead = GLANCE;
+        // The slice's last record ends a little after it.
+        var rest = new ByteRange(position, Math.min(length, slice.end() + GLANCE));
+        plans.add(ReadPlan.growing(rest, Math.min(largestPiece, 2 * GLANCE), largestPiece));
+        return plans.peek();
+    }
+
+    /** @param plan null for all */
+    @SuppressWarnings("ReferenceEquality")
+    private void dropPlansBefore(ReadPlan plan) {
+        while (!plans.isEmpty() && plans.peek() != plan) {
+            plans.remove().remaining().forEach(this::free);
+        }
+    }
+
+    /** Glances grow with their distance from the slice's end, for a record that reaches far beyond it. */
+    private Piece newGlance(long position, int count) {
+        long beyond = hinted ? 0 : position - slice.end();
+        long size = Math.min(largestPiece, Math.max(Math.max(GLANCE, count), beyond));
+        if (glances.size() == GLANCES_KEPT) {
+            free(glances.remove());
+        }
+        Piece glance = new Piece(position, Math.min(length, position + size));
+        glances.add(glance);
+        return glance;
+    }
+
+    /** For a piece that is needed now, others make room. */
+    private void hold(Piece piece) {
+        if (!held.remove(piece)) {
+            while (heldBytes + piece.length() > memory) {
+                free(held.iterator().next());
+            }
+            heldBytes += piece.length();
+            piece.fetch(source);
+        }
+        held.add(piece);
+    }
+
+    private void fetchAhead() {
+        long room = hinted ? memory : Math.min(memory, LEAD * bytesRead);
+        long requests = held.stream().filter(Piece::isOnItsWay).count();
+        for (ReadPlan plan : plans) {
+            for (Piece next = plan.next(); next != null; next = plan.next()) {
+                if (!isCovered(next)) {
+                    if (requests++ >= REQUESTS_AT_ONCE || heldBytes + next.length() > room) {
+                        return;
+                    }
+                    hold(next);
+                }
+                plan.passNext();
+            }
+        }
+    }
+
+    /** A small file has come whole with its footer. */
+    private boolean isCovered(Piece piece) {
+        return held.stream().anyMatch(other -> other.covers(piece.start, piece.end));
+    }
+
+    private void free(Piece piece) {
+        if (held.remove(piece)) {
+            heldBytes -= piece.length();
+            piece.free();
+        }
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    @Override
+    public void close() {
+        plans.clear();
+        List.copyOf(held).forEach(this::free);
+    }
 }

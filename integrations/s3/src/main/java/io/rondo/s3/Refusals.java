@@ -36,13 +36,9 @@ final class Refusals {
                 : Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "");
     }
 
-    static boolean isTemporary(String code) {
-        return TEMPORARY.contains(code);
-    }
-
     static boolean isTemporary(S3Exception e) {
         int status = e.statusCode();
-        return isTemporary(code(e)) || status == 408 || status == 429 || (status >= 500 && status != 501);
+        return TEMPORARY.contains(code(e)) || status == 408 || status == 429 || (status >= 500 && status != 501);
     }
 
     /** Whether the key or the upload is missing, rather than the bucket. */
@@ -50,13 +46,15 @@ final class Refusals {
         return e.statusCode() == 404 && !code(e).equals("NoSuchBucket");
     }
 
-    /** Whether nothing speaks HTTP at the endpoint. */
-    static boolean isSilence(Exception failure) {
+    static boolean isTimeout(Exception failure) {
+        return causes(failure).anyMatch(SocketTimeoutException.class::isInstance);
+    }
+
+    static boolean isUnreachable(Exception failure) {
         return causes(failure)
                 .anyMatch(cause -> cause instanceof ConnectException
                         || cause instanceof UnknownHostException
                         || cause instanceof NoRouteToHostException
-                        || cause instanceof SocketTimeoutException
                         || cause instanceof SSLException);
     }
 

@@ -30,8 +30,7 @@ final class S3Object {
         return server.ask(location, "read", client -> {
             try (var body = client.getObject(
                     request -> request.bucket(location.bucket()).key(location.key()))) {
-                return Optional.of(new Whole(
-                        body.readAllBytes(), ETags.bare(body.response().eTag())));
+                return Optional.of(new Whole(body.readAllBytes(), ETags.bare(Answers.present(body.response().eTag()))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -122,7 +121,7 @@ final class S3Object {
 
     void put(PartBuffer content) throws IOException {
         PutObjectRequest request = putting(content).build();
-        server.ask(location, "written", client -> client.putObject(request, content.body()));
+        server.ask(location, "written", client -> Answers.present(client.putObject(request, content.body()).eTag()));
     }
 
     boolean putIfAbsent(PartBuffer content) throws IOException {
@@ -138,7 +137,7 @@ final class S3Object {
     private boolean putIf(PutObjectRequest request, PartBuffer content) throws IOException {
         return server.ask(location, "written", client -> {
             try {
-                client.putObject(request, content.body());
+                Answers.present(client.putObject(request, content.body()).eTag());
                 return true;
             } catch (S3Exception e) {
                 if (e.statusCode() == PRECONDITION_FAILED || (request.ifMatch() != null && Refusals.isMissing(e))) {

@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
@@ -79,7 +80,7 @@ public class S3Storage implements BucketStorage {
         return new ReadAheadFile(
                 (position, target, length) -> object.read(file.identity(), position, target, length),
                 file.length(),
-                slice.start() + slice.length());
+                new ByteRange(slice.start(), slice.start() + slice.length()));
     }
 
     @Override

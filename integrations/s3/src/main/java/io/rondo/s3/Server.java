@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.error.RondoException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -89,6 +90,13 @@ final class Server {
     }
 
     private <T> T send(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+        BoundedWait wait = new BoundedWait();
+        try (wait) {
+            return repeat(location, verb, request, mayBeFirst);
+        }
+    }
+
+    private <T> T repeat(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
         Patience patience = new Patience();
         while (true) {
             try {
@@ -110,7 +118,7 @@ final class Server {
                         throw access.advised(Refusals.of(answer, access, location, verb));
                     }
                 }
-                if (mayBeFirst && !hasAnswered && Refusals.isSilence(e) && patience.hasLasted(Patience.AT_FIRST)) {
+                if (mayBeFirst && !hasAnswered && (Refusals.isTimeout(e) || (Refusals.isUnreachable(e) && patience.hasLasted(Patience.AT_FIRST)))) {
                     throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
                 if (patience.hasLasted(Patience.LONGEST)) {

@@ -34,7 +34,7 @@ final class Uploads {
         return server.insist(
                 location,
                 "written",
-                client -> present(client.createMultipartUpload(
+                client -> Answers.present(client.createMultipartUpload(
                                 request -> request.bucket(location.bucket()).key(location.key()))
                         .uploadId()));
     }
@@ -49,7 +49,7 @@ final class Uploads {
                 .contentMD5(part.md5())
                 .build();
         return whilePending(client -> ETags.bare(
-                        present(client.uploadPart(request, part.body()).eTag())))
+                        Answers.present(client.uploadPart(request, part.body()).eTag())))
                 .orElseThrow(() -> new IOException("the upload of " + location + " was aborted while it was written"));
     }
 
@@ -65,7 +65,7 @@ final class Uploads {
                     .build();
             Optional<ListPartsResponse> page = whilePending(client -> {
                 ListPartsResponse answer = client.listParts(request);
-                present(answer.isTruncated());
+                Answers.present(answer.isTruncated());
                 return answer;
             });
             if (page.isEmpty()) {
@@ -127,7 +127,7 @@ final class Uploads {
             ListMultipartUploadsRequest request = next;
             ListMultipartUploadsResponse page = server.ask(location, "listed", client -> {
                 ListMultipartUploadsResponse answer = client.listMultipartUploads(request);
-                present(answer.isTruncated());
+                Answers.present(answer.isTruncated());
                 return answer;
             });
             page.uploads().stream()
@@ -147,13 +147,5 @@ final class Uploads {
                 throw new IOException("the server repeats a page of the uploads in " + location);
             }
         }
-    }
-
-    /** The SDK leaves a field empty if the answer is an error within a 200. */
-    private static <T> T present(T field) throws IOException {
-        if (field == null) {
-            throw new IOException("an answer that lacks what was asked for");
-        }
-        return field;
     }
 }

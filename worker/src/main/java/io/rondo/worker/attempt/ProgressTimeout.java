@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -69,7 +70,7 @@ final class ProgressTimeout implements AutoCloseable {
         long now = clock.nanos();
         all.forEach((attempt, watched) -> {
             long steps = attempt.steps();
-            if (steps != watched.steps) {
+            if (steps != watched.steps || BoundedWait.occupies(watched.thread)) {
                 watched.steps = steps;
                 watched.since = now;
             } else if (now - watched.since > watched.limit.toNanos() && all.remove(attempt, watched)) {

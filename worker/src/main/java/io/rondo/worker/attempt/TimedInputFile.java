@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import java.util.List;
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.resources.AttemptTimer;
 import java.io.IOException;
@@ -17,6 +19,11 @@ record TimedInputFile(InputFile file, AttemptTimer timer) implements InputFile {
         int read = file.read(position, target, offset, length);
         timer.switchTo(before);
         return read;
+    }
+
+    @Override
+    public void willRead(List<ByteRange> ranges) {
+        file.willRead(ranges);
     }
 
     @Override

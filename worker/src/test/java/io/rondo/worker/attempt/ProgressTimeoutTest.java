@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.lifecycle.BoundedWait;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +32,20 @@ class ProgressTimeoutTest {
     private void pass(int seconds) {
         clock.advance(Duration.ofSeconds(seconds));
         timeout.check();
+    }
+
+    @Test
+    void anAttemptThatWaitsForAThrottledBucketDoesNotHang() {
+        timeout.enter(attempt, LIMIT, () -> "");
+        BoundedWait wait = new BoundedWait();
+        try (wait) {
+            new BoundedWait().close();
+            pass(60);
+            pass(60);
+        }
+        assertEquals(List.of(), reports);
+        pass(11);
+        assertTrue(attempt.cancelled());
     }
 
     @Test

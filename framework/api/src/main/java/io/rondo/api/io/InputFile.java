@@ -1,5 +1,6 @@
 package io.rondo.api.io;
 
+import java.util.List;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -16,4 +17,11 @@ public interface InputFile extends Closeable {
      * @return the number of bytes read, or -1 at or after the end of the file
      */
     int read(long position, byte[] target, int offset, int length) throws IOException;
+
+    /**
+     * Says that these ranges will be read side by side, each from its start to its end, after those of earlier calls.
+     * A remote file then fetches them ahead, and little else. It is only a hint: any byte can still be read. A file
+     * that is read from start to end needs none.
+     */
+    default void willRead(List<ByteRange> ranges) {}
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.planner;
 
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -55,6 +56,11 @@ public final class SideInputs {
         public int read(long position, byte[] target, int offset, int length) throws IOException {
             progress.run();
             return file.read(position, target, offset, length);
+        }
+
+        @Override
+        public void willRead(List<ByteRange> ranges) {
+            file.willRead(ranges);
         }
 
         @Override

@@ -27,6 +27,9 @@ record LogLevels(Map<String, LogLevel> byName) {
         // These two warn of what they then handle: an unknown logical type, and the statistics of an old writer.
         "org.apache.avro=error",
         "org.apache.parquet=error",
+        // At their finer levels, these two print the signed headers of requests to buckets.
+        "org.apache.hc=error",
+        "software.amazon.awssdk=error",
         // These two log each connection of a stranger as an error.
         "org.apache.zookeeper.server.NettyServerCnxnFactory=off",
         "org.apache.zookeeper.server.quorum.LearnerHandler=off",

@@ -1,5 +1,7 @@
 package io.rondo.formats.file;
 
+import java.util.List;
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
@@ -39,6 +41,11 @@ public final class WatchedFile implements InputFile {
             storageFailure = e;
             throw e;
         }
+    }
+
+    @Override
+    public void willRead(List<ByteRange> ranges) {
+        file.willRead(ranges);
     }
 
     /** Throws what a read has thrown, if one has. A library may have taken it for the end of the file. */

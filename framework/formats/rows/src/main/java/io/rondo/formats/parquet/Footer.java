@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.api.io.ByteRange;
 import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.api.io.InputFile;
@@ -25,6 +26,9 @@ final class Footer {
     private static final String ENCRYPTED_MAGIC = "PARE";
     /** A file ends with the footer's length and the magic. */
     private static final int TAIL_BYTES = 8;
+
+    /** Most footers lie within so many of a file's last bytes. */
+    private static final int USUAL_BYTES = 64 << 10;
 
     private static final int MAX_KEPT = 16;
     private static final int MAX_KEPT_BYTES = 8 << 20;
@@ -94,6 +98,7 @@ final class Footer {
     }
 
     private static byte[] bytes(InputFile file) throws IOException {
+        file.willRead(List.of(new ByteRange(Math.max(0, file.length() - USUAL_BYTES), file.length())));
         long end = file.length() - TAIL_BYTES;
         byte[] tail = end < 0 ? new byte[TAIL_BYTES] : read(file, end, TAIL_BYTES);
         String magic = new String(tail, Integer.BYTES, MAGIC.length(), StandardCharsets.US_ASCII);

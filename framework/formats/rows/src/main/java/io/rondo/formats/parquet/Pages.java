@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.api.io.ByteRange;
 import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.api.io.InputFile;
@@ -77,7 +78,12 @@ final class Pages {
         chunk = next;
         valuesLeft = next.values;
         position = next.start;
-        chunkEnd = Math.min(next.start + next.bytes + UNCOUNTED_BYTES, file.length());
+        chunkEnd = range(next, file).end();
+    }
+
+    /** All that may be read for a chunk. */
+    static ByteRange range(Footer.Chunk chunk, InputFile file) {
+        return new ByteRange(chunk.start, Math.min(chunk.start + chunk.bytes + UNCOUNTED_BYTES, file.length()));
     }
 
     /** Goes on to the next dictionary, or page with values. Returns false after the last value. */

@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
@@ -51,6 +54,9 @@ final class ParquetBatches implements SliceBatches {
 
     /** The rows of the batch that have been reported. */
     private final BitSet bad = new BitSet();
+
+    /** Null before the first batch. */
+    private BitSet wantedGroups;
 
     private BadRows badRows;
     private int nextGroup;
@@ -164,13 +170,14 @@ final class ParquetBatches implements SliceBatches {
     }
 
     private boolean nextGroup() throws IOException {
+        if (wantedGroups == null) {
+            announceGroups();
+        }
         while (nextGroup < footer.groups.size()) {
             RowGroup next = footer.groups.get(nextGroup++);
             batchStart = groupEnd;
             groupEnd += next.rows();
-            if (next.rows() > 0
-                    && isInSlice(next)
-                    && (tested.isEmpty() || filter.group().test(statistics(next)))) {
+            if (wantedGroups.get(nextGroup - 1)) {
                 open(next);
                 return true;
             }
@@ -178,6 +185,34 @@ final class ParquetBatches implements SliceBatches {
         batchStart = groupEnd;
         batchEnd = groupEnd;
         return false;
+    }
+
+    /** Finds the row groups to read, and tells the file which of their chunks are needed. */
+    private void announceGroups() throws IOException {
+        BitSet found = new BitSet();
+        for (int number = 0; number < footer.groups.size(); number++) {
+            RowGroup each = footer.groups.get(number);
+            if (each.rows() > 0 && isInSlice(each) && (tested.isEmpty() || filter.group().test(statistics(each)))) {
+                found.set(number);
+                List<ByteRange> chunks = new ArrayList<>();
+                for (int field = 0; field < readers.length; field++) {
+                    if (readers[field] != null) {
+                        addChunks(each, stored[field], chunks);
+                    }
+                }
+                file.willRead(chunks);
+            }
+        }
+        wantedGroups = found;
+    }
+
+    private void addChunks(RowGroup of, SchemaNode node, List<ByteRange> chunks) {
+        if (node.isColumn()) {
+            chunks.add(Pages.range(of.chunks()[node.leaf], file));
+        }
+        for (SchemaNode child : node.children) {
+            addChunks(of, child, chunks);
+        }
     }
 
     private boolean isInSlice(RowGroup next) {
