@@ -17,7 +17,10 @@ final class ReadAheadFile implements InputFile {
     /** Less if the heap is small for a task on each processor. */
     private static final long USUAL_MEMORY = Math.max(
             4 << 20,
-            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / (8L * Runtime.getRuntime().availableProcessors())));
+            Math.min(
+                    32 << 20,
+                    Runtime.getRuntime().maxMemory()
+                            / (8L * Runtime.getRuntime().availableProcessors())));
 
     /** An array of exactly a power of two would, with its header, take one more of the collector's regions. */
     private static final int ARRAY_HEADER = 64;

@@ -57,10 +57,15 @@ final class ReadPlan {
 
     private static List<ByteRange> merged(List<ByteRange> ranges) {
         List<ByteRange> runs = new ArrayList<>();
-        for (ByteRange range : ranges.stream().sorted(Comparator.comparingLong(ByteRange::start)).toList()) {
+        for (ByteRange range : ranges.stream()
+                .sorted(Comparator.comparingLong(ByteRange::start))
+                .toList()) {
             int last = runs.size() - 1;
             if (last >= 0 && range.start() - runs.get(last).end() < MAX_GAP) {
-                runs.set(last, new ByteRange(runs.get(last).start(), Math.max(runs.get(last).end(), range.end())));
+                runs.set(
+                        last,
+                        new ByteRange(
+                                runs.get(last).start(), Math.max(runs.get(last).end(), range.end())));
             } else {
                 runs.add(range);
             }
@@ -70,7 +75,8 @@ final class ReadPlan {
 
     private void claim(ByteRange range) {
         ranges.put(range.start(), range);
-        for (Piece piece : pieces.subMap(pieces.floorKey(range.start()), range.end()).values()) {
+        for (Piece piece :
+                pieces.subMap(pieces.floorKey(range.start()), range.end()).values()) {
             long from = Math.max(piece.start, range.start());
             piece.unread += Math.min(piece.end, range.end()) - from;
             piece.due = Math.min(piece.due, (double) (from - range.start()) / (double) (range.end() - range.start()));

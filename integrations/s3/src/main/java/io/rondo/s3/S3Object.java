@@ -30,7 +30,9 @@ final class S3Object {
         return server.ask(location, "read", client -> {
             try (var body = client.getObject(
                     request -> request.bucket(location.bucket()).key(location.key()))) {
-                return Optional.of(new Whole(body.readAllBytes(), ETags.bare(Answers.present(body.response().eTag()))));
+                return Optional.of(new Whole(
+                        body.readAllBytes(),
+                        ETags.bare(Answers.present(body.response().eTag()))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -121,7 +123,11 @@ final class S3Object {
 
     void put(PartBuffer content) throws IOException {
         PutObjectRequest request = putting(content).build();
-        server.ask(location, "written", client -> Answers.present(client.putObject(request, content.body()).eTag()));
+        server.ask(
+                location,
+                "written",
+                client -> Answers.present(
+                        client.putObject(request, content.body()).eTag()));
     }
 
     boolean putIfAbsent(PartBuffer content) throws IOException {

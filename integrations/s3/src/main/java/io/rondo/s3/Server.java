@@ -1,7 +1,7 @@
 package io.rondo.s3;
 
-import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.BoundedWait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -55,7 +55,8 @@ final class Server {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .addPlugin(LegacyMd5Plugin.create())
-                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry()));
+                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry())
+                        .addExecutionInterceptor(new WithoutEchoedPrefix()));
         access.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
         this.client = builder.build();
@@ -118,7 +119,10 @@ final class Server {
                         throw access.advised(Refusals.of(answer, access, location, verb));
                     }
                 }
-                if (mayBeFirst && !hasAnswered && (Refusals.isTimeout(e) || (Refusals.isUnreachable(e) && patience.hasLasted(Patience.AT_FIRST)))) {
+                if (mayBeFirst
+                        && !hasAnswered
+                        && (Refusals.isTimeout(e)
+                                || (Refusals.isUnreachable(e) && patience.hasLasted(Patience.AT_FIRST)))) {
                     throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
                 if (patience.hasLasted(Patience.LONGEST)) {

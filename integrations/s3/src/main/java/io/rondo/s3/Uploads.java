@@ -74,6 +74,10 @@ final class Uploads {
             page.get().parts().forEach(part -> tags.put(part.partNumber(), ETags.bare(part.eTag())));
             marker = page.get().isTruncated() ? tags.lastKey() : null;
         } while (marker != null);
+        // SeaweedFS lists no parts, instead of an error, for an upload that is gone.
+        if (tags.isEmpty() && !pending(location.key(), location.key()).contains(new Upload(location.toString(), id))) {
+            return Optional.empty();
+        }
         return Optional.of(List.copyOf(tags.values()));
     }
 
@@ -93,8 +97,18 @@ final class Uploads {
     }
 
     void abort(String id) throws IOException {
-        whilePending(client -> client.abortMultipartUpload(
-                request -> request.bucket(location.bucket()).key(location.key()).uploadId(id)));
+        whilePending(client -> {
+            var answer = client.abortMultipartUpload(request -> request.bucket(location.bucket())
+                            .key(location.key())
+                            .uploadId(id))
+                    .sdkHttpResponse();
+            // A success has no body, and the SDK reads none. If it was one after all, the next try finds no upload.
+            if (answer.statusCode() == 200
+                    && !answer.firstMatchingHeader("Content-Length").equals(Optional.of("0"))) {
+                throw new IOException("an error within HTTP 200");
+            }
+            return answer;
+        });
     }
 
     /** Empty if the upload is not pending. */
@@ -112,12 +126,22 @@ final class Uploads {
     }
 
     List<Upload> pendingBelow() throws IOException {
-        List<Upload> uploads = pending(location.prefix());
-        // MinIO finds uploads only by their whole key, or without any prefix.
-        return uploads.isEmpty() && !server.isAmazon() ? pending(null) : uploads;
+        List<Upload> uploads = pending(location.prefix(), location.prefix());
+        if (!uploads.isEmpty() || server.isAmazon()) {
+            return uploads;
+        }
+        // MinIO finds uploads only by their whole key, or without any prefix, and then also those of other buckets.
+        List<Upload> own = new ArrayList<>();
+        for (Upload upload : pending(null, location.prefix())) {
+            if (new Uploads(Location.of(upload.uri(), location.access())).parts(upload.id()).isPresent()) {
+                own.add(upload);
+            }
+        }
+        return own;
     }
 
-    private List<Upload> pending(String prefix) throws IOException {
+    /** Those whose keys begin with {@code wanted}, of all that the server lists for {@code prefix}. */
+    private List<Upload> pending(String prefix, String wanted) throws IOException {
         Set<Upload> uploads = new LinkedHashSet<>();
         ListMultipartUploadsRequest next = ListMultipartUploadsRequest.builder()
                 .bucket(location.bucket())
@@ -131,7 +155,7 @@ final class Uploads {
                 return answer;
             });
             page.uploads().stream()
-                    .filter(upload -> upload.key().startsWith(location.prefix()))
+                    .filter(upload -> upload.key().startsWith(wanted))
                     .forEach(upload -> uploads.add(
                             new Upload(location.withKey(upload.key()).toString(), upload.uploadId())));
             if (!page.isTruncated()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rondo.base.error.RondoException;
 import java.net.URI;
 import java.util.Map;
@@ -47,7 +48,10 @@ class AwsConfigurationTest {
         assertEquals("s3", host(Map.of("AWS_ENDPOINT_URL_S3", "http://s3:9000", "AWS_ENDPOINT_URL", "http://all")));
         assertEquals(Optional.empty(), with(Map.of()).region());
         assertEquals(Optional.of("north"), with(Map.of("AWS_PROFILE", "plain")).region());
-        assertEquals(Optional.of("south"), with(Map.of("AWS_PROFILE", "plain", "AWS_DEFAULT_REGION", "south")).region());
+        assertEquals(
+                Optional.of("south"),
+                with(Map.of("AWS_PROFILE", "plain", "AWS_DEFAULT_REGION", "south"))
+                        .region());
     }
 
     @ParameterizedTest
@@ -61,7 +65,7 @@ class AwsConfigurationTest {
     @ParameterizedTest
     @ValueSource(strings = {"s3:/a", "s3:///a", "s3://host:9000/a", "s3://key:hu/sh@bucket/a"})
     void aPathNeedsABucketAndHoldsNoKey(String uri) {
-        RondoException refusal = assertThrows(RondoException.class, () -> Location.of(uri));
+        RondoException refusal = assertThrows(RondoException.class, () -> new S3Storage().resolve(uri, "a"));
         assertEquals("bad-path", refusal.code());
         assertFalse(refusal.getMessage().contains("hu/sh"));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
@@ -60,7 +61,8 @@ class BucketInputsTest {
     public static final class ToParquet implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            plan.read(Csv.rows(args.get(0), Order.class)).write(Parquet.rows(args.get(1)).compressed("none"));
+            plan.read(Csv.rows(args.get(0), Order.class))
+                    .write(Parquet.rows(args.get(1)).compressed("none"));
         }
     }
 
@@ -72,7 +74,10 @@ class BucketInputsTest {
             if (path.endsWith(".gz")) {
                 plan.read(Text.lines(path))
                         .filter(line -> !line.startsWith("id"))
-                        .map((key, line, out) -> out.emit(key, line.replaceFirst(",.*,", " ")), Long.class, String.class)
+                        .map(
+                                (key, line, out) -> out.emit(key, line.replaceFirst(",.*,", " ")),
+                                Long.class,
+                                String.class)
                         .write(Text.values(args.get(1)));
             } else {
                 plan.read(path.endsWith(".csv") ? Csv.rows(path, Amount.class) : Parquet.rows(path, Amount.class))
@@ -121,7 +126,8 @@ class BucketInputsTest {
 
     private static List<Path> parts(Path output) throws IOException {
         try (Stream<Path> files = Files.list(output)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("part-")).toList();
+            return files.filter(file -> file.getFileName().toString().startsWith("part-"))
+                    .toList();
         }
     }
 
@@ -132,7 +138,12 @@ class BucketInputsTest {
             lines.addAll(Files.readAllLines(part));
         }
         lines.sort(null);
-        assertEquals(IntStream.range(0, ROWS).mapToObj(id -> id + " " + id % 97).sorted().toList(), lines);
+        assertEquals(
+                IntStream.range(0, ROWS)
+                        .mapToObj(id -> id + " " + id % 97)
+                        .sorted()
+                        .toList(),
+                lines);
     }
 
     @ParameterizedTest
@@ -163,7 +174,9 @@ class BucketInputsTest {
     @Test
     void aMissingBucketIsRefusedAtSubmission(MiniCluster cluster) {
         TestJob job = TestJob.of(Amounts.class, "s3a://missing/a.csv", directory.resolve("out"));
-        assertEquals("no-such-bucket", assertThrows(RondoException.class, () -> cluster.submit(job)).code());
+        assertEquals(
+                "no-such-bucket",
+                assertThrows(RondoException.class, () -> cluster.submit(job)).code());
     }
 
     @Test
@@ -173,7 +186,10 @@ class BucketInputsTest {
         try (restore) {
             closed.close();
             TestJob job = TestJob.of(Amounts.class, root + "/orders.csv", directory.resolve("out"));
-            assertEquals("bucket-unreachable", assertThrows(RondoException.class, () -> cluster.submit(job)).code());
+            assertEquals(
+                    "bucket-unreachable",
+                    assertThrows(RondoException.class, () -> cluster.submit(job))
+                            .code());
         }
     }
 }

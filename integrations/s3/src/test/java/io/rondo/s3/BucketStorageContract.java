@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
@@ -136,7 +137,9 @@ abstract class BucketStorageContract {
         for (String missing : List.of("/i", "/in/b/", "/in/*", "/in/b," + root + "/in2/c", "/" + "x".repeat(2000))) {
             assertEquals(Optional.empty(), storage.stat(root + missing), missing);
         }
-        assertEquals("s3a://" + bucket + "/in2/c", new S3aStorage().list("s3a://" + bucket + "/in2").get(0).uri());
+        assertEquals(
+                "s3a://" + bucket + "/in2/c",
+                new S3aStorage().list("s3a://" + bucket + "/in2").get(0).uri());
     }
 
     @ParameterizedTest
@@ -214,7 +217,7 @@ abstract class BucketStorageContract {
         proxy.heal();
         assertThrows(IOException.class, file::close);
         assertEquals(List.of(), storage.listTree(root));
-        assertEquals(List.of(), server.pendingUploads(bucket));
+        assertEquals(List.of(), storage.uploadsIn(root));
     }
 
     @Test
@@ -224,11 +227,14 @@ abstract class BucketStorageContract {
         FileSlice listed = whole(uri);
         storage.put(uri, new byte[2]);
         String message = "the input " + uri + " was replaced after the job was submitted";
-        assertEquals(message, assertThrows(IOException.class, () -> read(listed)).getMessage());
+        assertEquals(
+                message, assertThrows(IOException.class, () -> read(listed)).getMessage());
         proxy.on("GetObject").dropConditions();
-        assertEquals(message, assertThrows(IOException.class, () -> read(listed)).getMessage());
+        assertEquals(
+                message, assertThrows(IOException.class, () -> read(listed)).getMessage());
         storage.delete(List.of(uri));
-        assertEquals(message, assertThrows(IOException.class, () -> read(listed)).getMessage());
+        assertEquals(
+                message, assertThrows(IOException.class, () -> read(listed)).getMessage());
     }
 
     @ParameterizedTest
@@ -236,8 +242,9 @@ abstract class BucketStorageContract {
     void eachRequestIsRepeated(String fault) throws IOException {
         Map<String, Integer> seen = new HashMap<>();
         // The answer to a HEAD has no body for an error.
-        FaultyProxy.Rule everyOther = proxy.on(request -> !(fault.equals("200") && request.method().equals("HEAD"))
-                && seen.merge(request.operation(), 1, Integer::sum) % 2 == 1);
+        FaultyProxy.Rule everyOther =
+                proxy.on(request -> !(fault.equals("200") && request.method().equals("HEAD"))
+                        && seen.merge(request.operation(), 1, Integer::sum) % 2 == 1);
         switch (fault) {
             case "503" -> everyOther.slowDown();
             case "200" -> everyOther.errorWithin200();
@@ -261,7 +268,9 @@ abstract class BucketStorageContract {
         for (int page = 1; page <= pages; page++) {
             String next = page < pages ? "<NextContinuationToken>" + page + "</NextContinuationToken>" : "";
             String token = page == 1 ? "" : String.valueOf(page - 1);
-            proxy.on(request -> request.query().getOrDefault("continuation-token", "").equals(token))
+            proxy.on(request -> request.query()
+                            .getOrDefault("continuation-token", "")
+                            .equals(token))
                     .answer(Reply.xml(
                             200,
                             "<ListBucketResult><IsTruncated>" + (page < pages) + "</IsTruncated>" + next

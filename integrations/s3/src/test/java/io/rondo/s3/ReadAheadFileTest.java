@@ -3,6 +3,7 @@ package io.rondo.s3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rondo.api.io.ByteRange;
 import java.io.IOException;
 import java.util.List;
@@ -71,7 +72,9 @@ class ReadAheadFileTest {
     void rangesLargerThanTheMemoryAreFetchedOnceSideBySide() throws IOException {
         List<Long> starts = List.of(0L, 10L * MIB, 40L * MIB);
         try (ReadAheadFile file = open(0, LENGTH)) {
-            file.willRead(starts.stream().map(start -> new ByteRange(start, start + 10 * MIB)).toList());
+            file.willRead(starts.stream()
+                    .map(start -> new ByteRange(start, start + 10 * MIB))
+                    .toList());
             for (long done = 0; done < 10 * MIB; done += MIB / 4) {
                 for (long start : starts) {
                     read(file, start + done, start + done + MIB / 4);
@@ -106,7 +109,9 @@ class ReadAheadFileTest {
     void aFailedReadCanBeRepeated() throws IOException {
         try (ReadAheadFile file = open(0, LENGTH)) {
             failing.set(true);
-            assertEquals("broken", assertThrows(IOException.class, () -> read(file, 0, 1)).getMessage());
+            assertEquals(
+                    "broken",
+                    assertThrows(IOException.class, () -> read(file, 0, 1)).getMessage());
             failing.set(false);
             read(file, 0, 1);
         }

@@ -1,8 +1,8 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.time.Clock;

@@ -1,10 +1,10 @@
 package io.rondo.worker.attempt;
 
-import java.util.List;
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.resources.AttemptTimer;
 import java.io.IOException;
+import java.util.List;
 
 /** An input file that measures the time of its reads. */
 record TimedInputFile(InputFile file, AttemptTimer timer) implements InputFile {

@@ -1,8 +1,8 @@
 package io.rondo.api.io;
 
-import java.util.List;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 
 /** An open file, read at positions. For one thread. */
 public interface InputFile extends Closeable {

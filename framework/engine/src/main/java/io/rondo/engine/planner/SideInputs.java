@@ -1,7 +1,7 @@
 package io.rondo.engine.planner;
 
-import io.rondo.api.io.ByteRange;
 import io.rondo.api.Input;
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;

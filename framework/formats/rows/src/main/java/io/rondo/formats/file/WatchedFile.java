@@ -1,12 +1,12 @@
 package io.rondo.formats.file;
 
-import java.util.List;
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Tells bad data, which is the user's error, from a failure of the storage, which another attempt may not meet.

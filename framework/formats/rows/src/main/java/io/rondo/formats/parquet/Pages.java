@@ -1,8 +1,8 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.api.io.ByteRange;
 import static io.rondo.formats.parquet.ThriftReader.END;
 
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.format.RecordLimit;

@@ -1,7 +1,5 @@
 package io.rondo.formats.parquet;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -15,7 +13,9 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import org.apache.parquet.CorruptDeltaByteArrays;
 import org.apache.parquet.column.Encoding;
 
@@ -192,7 +192,9 @@ final class ParquetBatches implements SliceBatches {
         BitSet found = new BitSet();
         for (int number = 0; number < footer.groups.size(); number++) {
             RowGroup each = footer.groups.get(number);
-            if (each.rows() > 0 && isInSlice(each) && (tested.isEmpty() || filter.group().test(statistics(each)))) {
+            if (each.rows() > 0
+                    && isInSlice(each)
+                    && (tested.isEmpty() || filter.group().test(statistics(each)))) {
                 found.set(number);
                 List<ByteRange> chunks = new ArrayList<>();
                 for (int field = 0; field < readers.length; field++) {
