@@ -133,7 +133,9 @@ final class Uploads {
         // MinIO finds uploads only by their whole key, or without any prefix, and then also those of other buckets.
         List<Upload> own = new ArrayList<>();
         for (Upload upload : pending(null, location.prefix())) {
-            if (new Uploads(Location.of(upload.uri(), location.access())).parts(upload.id()).isPresent()) {
+            if (new Uploads(Location.of(upload.uri(), location.access()))
+                    .parts(upload.id())
+                    .isPresent()) {
                 own.add(upload);
             }
         }
