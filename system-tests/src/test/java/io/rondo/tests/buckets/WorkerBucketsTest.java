@@ -2,6 +2,7 @@ package io.rondo.tests.buckets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.authority.Authority;
 import io.rondo.authority.Holder;
@@ -143,11 +144,22 @@ class WorkerBucketsTest {
     }
 
     @Test
-    void aNamedUserReadsANamedBucket() throws Exception {
-        submit("ann", "s3a://" + allowed + "/in", local("read")).is(0);
+    void tasksAndTheCommitUseTheOwnersGrant() throws Exception {
+        submit("ann", "s3a://" + allowed + "/in", "s3://" + allowed + "/out").is(0);
+        assertTrue(server.keys(allowed).contains("out/_SUCCESS"));
         assertEquals(
                 "one two two\tvariable null\n",
-                Printed.by("Fs", "-cat", local("read/part-") + "*").is(0));
+                Printed.by("Fs", "-cat", "s3://" + allowed + "/out/part-*").is(0));
+        assertEquals(List.of(), server.pendingUploads(allowed));
+    }
+
+    @Test
+    void theWorkerReservesNothingForAnotherUser() throws Exception {
+        Path input = Files.writeString(directory.resolve("text"), "text\n");
+        List<String> before = server.keys(allowed);
+        Printed refused = submit("bob", input.toUri().toString(), "s3://" + allowed + "/bob");
+        assertTrue(refused.exit() != 0 && refused.text().contains("The jobs of bob may not use"), refused.text());
+        assertEquals(before, server.keys(allowed));
     }
 
     @Test
