@@ -19,6 +19,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import io.rondo.spark.task.SparkStorages;
 import io.rondo.worker.run.RunSites;
@@ -126,7 +127,7 @@ public final class SparkEngine implements Engine {
     }
 
     private void requireWritable(PlannedOutput output) {
-        if (!output.isSink()) {
+        if (!output.isSink() && !(driver.storages().of(output.place()) instanceof BucketStorage)) {
             driver.storages().output(output.place());
         }
     }

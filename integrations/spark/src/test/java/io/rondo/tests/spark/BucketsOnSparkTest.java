@@ -1,6 +1,7 @@
 package io.rondo.tests.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
@@ -8,7 +9,6 @@ import io.rondo.api.Program;
 import io.rondo.examples.WordCount;
 import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.spark.SparkProcess.Launcher;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +22,7 @@ class BucketsOnSparkTest {
     Path directory;
 
     @Test
-    void aJobUsesABucket() throws Exception {
+    void aJobReadsAndWritesABucket() throws Exception {
         try (ObjectServer server = new ObjectServer(ObjectServer.Kind.MINIO)) {
             String bucket = server.newBucket();
             server.put(bucket, "in/1", "to be or");
@@ -38,10 +38,17 @@ class BucketsOnSparkTest {
                     List.of(),
                     Count.class,
                     "s3a://" + bucket + "/in",
-                    "out")) {
+                    "s3://" + bucket + "/out")) {
                 spark.ends(0);
             }
-            assertEquals("be\t2\nnot\t1\nor\t1\nto\t2\n", Files.readString(directory.resolve("out/part-r-00000")));
+            List<String> keys = server.keys(bucket);
+            List<String> parts =
+                    keys.stream().filter(key -> key.startsWith("out/part-")).toList();
+            assertEquals(
+                    List.of("be\t2\nnot\t1\nor\t1\nto\t2\n"),
+                    parts.stream().map(key -> server.text(bucket, key)).toList());
+            assertTrue(keys.contains("out/_SUCCESS"), keys.toString());
+            assertEquals(List.of(), server.pendingUploads(bucket));
         }
     }
 
