@@ -2,9 +2,11 @@ package io.rondo.s3;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
+import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
-import software.amazon.awssdk.services.s3.model.S3Error;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Deletes objects of one bucket, many with each request. */
@@ -31,15 +33,15 @@ final class Deletion {
                 .toList();
         DeleteObjectsRequest request = DeleteObjectsRequest.builder()
                 .bucket(bucket.bucket())
-                .delete(delete -> delete.objects(objects).quiet(true))
+                .delete(delete -> delete.objects(objects).quiet(false))
                 .build();
-        List<S3Error> errors = server.ask(
+        Set<String> deleted = server.ask(
                 bucket.withKey(keys.get(0)),
                 "deleted",
-                client -> client.deleteObjects(request).errors());
+                client -> client.deleteObjects(request).deleted().stream().map(DeletedObject::key).collect(Collectors.toSet()));
         // The answer is 200 also if keys remain. Alone, each is tried again, or refused with its reason.
-        for (S3Error error : errors) {
-            deleteAlone(error.key());
+        for (String key : keys) {
+            if (!deleted.contains(key)) { deleteAlone(key); }
         }
     }
 

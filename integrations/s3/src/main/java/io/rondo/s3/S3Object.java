@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketStorage.Content;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,9 @@ final class S3Object {
     private static final int PRECONDITION_FAILED = 412;
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
+    /** Whoever may write to a bucket could otherwise fill a worker's heap. */
+    private static final int LONGEST_WHOLE = 256 << 20;
+
     private final Location location;
     private final Server server;
 
@@ -27,11 +31,15 @@ final class S3Object {
     private record Whole(byte[] bytes, String identity) implements Content {}
 
     Optional<Content> get() throws IOException {
+        return get(LONGEST_WHOLE);
+    }
+
+    Optional<Content> get(int longest) throws IOException {
         return server.ask(location, "read", client -> {
             try (var body = client.getObject(
                     request -> request.bucket(location.bucket()).key(location.key()))) {
                 return Optional.of(new Whole(
-                        body.readAllBytes(),
+                        readAtMost(longest, body),
                         ETags.bare(Answers.present(body.response().eTag()))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
@@ -40,6 +48,21 @@ final class S3Object {
                 throw e;
             }
         });
+    }
+
+    private byte[] readAtMost(int longest, ResponseInputStream<GetObjectResponse> body) throws IOException {
+        Long announced = body.response().contentLength();
+        if (announced == null || announced <= longest) {
+            byte[] bytes = body.readNBytes(longest);
+            if (body.read() < 0) {
+                return bytes;
+            }
+        }
+        body.abort(); // closing would read the rest
+        throw RondoException.user(
+                "bucket-refused",
+                location + " cannot be read: it has more than " + longest + " bytes, too many for a job's own records."
+                        + " Remove it, or choose another directory.");
     }
 
     /** Fills the first {@code length} bytes of {@code target}, or throws if the object has lost that identity. */

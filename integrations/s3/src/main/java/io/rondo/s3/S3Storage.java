@@ -147,7 +147,7 @@ public class S3Storage implements BucketStorage {
         return uploads(directory).pendingBelow();
     }
 
-    private S3Object object(String uri) {
+    S3Object object(String uri) {
         return new S3Object(Location.of(uri, access));
     }
 

@@ -28,6 +28,9 @@ final class Server {
             .socketTimeout(Duration.ofSeconds(30))
             .build();
 
+    /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
+    private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
+
     private static final Map<Access, Server> KNOWN = new ConcurrentHashMap<>();
 
     /** It may be sent several times. */
@@ -56,6 +59,7 @@ final class Server {
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .addPlugin(LegacyMd5Plugin.create())
                 .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry())
+.apiCallAttemptTimeout(LONGEST_TRY)
                         .addExecutionInterceptor(new WithoutEchoedPrefix()));
         access.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
@@ -121,8 +125,7 @@ final class Server {
                 }
                 if (mayBeFirst
                         && !hasAnswered
-                        && (Refusals.isTimeout(e)
-                                || (Refusals.isUnreachable(e) && patience.hasLasted(Patience.AT_FIRST)))) {
+                        && (Refusals.isTimeout(e) || Refusals.isUnreachable(e)) && patience.hasLasted(Patience.AT_FIRST)) {
                     throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
                 if (patience.hasLasted(Patience.LONGEST)) {

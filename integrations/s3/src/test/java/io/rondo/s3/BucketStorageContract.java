@@ -281,6 +281,22 @@ abstract class BucketStorageContract {
     }
 
     @Test
+    void aBulkDeleteThatReportsNothingHasNotSucceeded() throws IOException {
+        storage.put(root + "/a", ONE);
+        proxy.on("DeleteObjects").times(1).errorWithin200();
+        storage.delete(List.of(root + "/a"));
+        assertEquals(List.of(), server.keys(bucket));
+    }
+
+    @Test
+    void anObjectIsReadWholeOnlyUpToALimit() throws IOException {
+        storage.put(root + "/a", TWO);
+        S3Object object = new S3Storage().object(root + "/a");
+        assertArrayEquals(TWO, object.get(2).orElseThrow().bytes());
+        assertTrue(refused("bucket-refused", () -> object.get(1)).contains("more than 1 bytes"));
+    }
+
+    @Test
     void aKeyThatABulkDeleteLeftIsNoticed() throws IOException {
         storage.put(root + "/a", ONE);
         proxy.on("DeleteObjects")

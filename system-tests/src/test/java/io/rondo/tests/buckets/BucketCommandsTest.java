@@ -107,6 +107,7 @@ class BucketCommandsTest {
         fs("-mv", root + "/a", root + "/b").is(2, "cannot rename");
         fs("-mkdir", root + "/b").is(2, "while there are files in it");
         fs("-chmod", "600", root + "/a").is(2, "-chmod does not work with buckets");
+        fs("-cp", "-d", root + "/a", root + "/b").is(2, "Leave out -d");
         fs("-cp", "-p", root + "/a", root + "/b").is(2, "no owners");
         fs("-cat", root + "/b").is(1, "No such file");
         fs("-ls", "s3://missing/a").is(1, "there is no bucket missing");

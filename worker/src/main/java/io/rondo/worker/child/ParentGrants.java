@@ -1,15 +1,19 @@
 package io.rondo.worker.child;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketGrant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** The worker's grants for this job's owner, reached over the pipe. */
 final class ParentGrants implements BucketGrant.Source {
+    private static final int LONGEST_MINUTES = 2;
+
     private final Consumer<FromChild> worker;
     private final AtomicLong lastRequest = new AtomicLong();
     private final Map<Long, CompletableFuture<ToChild.Granted>> requests = new ConcurrentHashMap<>();
@@ -18,14 +22,16 @@ final class ParentGrants implements BucketGrant.Source {
         this.worker = worker;
     }
 
-    /** Waits without a limit: if the worker ends, this process ends too. */
     @Override
     public BucketGrant of(String bucket) {
         long request = lastRequest.incrementAndGet();
         CompletableFuture<ToChild.Granted> answer = new CompletableFuture<>();
         requests.put(request, answer);
         worker.accept(new FromChild.AskGrant(request, bucket));
-        ToChild.Granted granted = answer.join();
+        ToChild.Granted granted = answer.completeOnTimeout(null, LONGEST_MINUTES, TimeUnit.MINUTES).join();
+        if (granted == null) {
+            throw new RondoException(ErrorKind.RETRYABLE, "bucket-unreachable", "The worker has got no key for the bucket " + bucket + " in " + LONGEST_MINUTES + " minutes. See the worker's log.");
+        }
         return granted.grant().orElseThrow(() -> {
             ToChild.Refusal why = granted.refusal().orElseThrow();
             return new RondoException(why.kind(), why.code(), why.message());

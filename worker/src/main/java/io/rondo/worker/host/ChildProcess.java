@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,9 @@ final class ChildProcess {
     private final LogTail log;
     private final Map<AttemptId, Pending> pending = new ConcurrentHashMap<>();
     private final Executor messages = new DaemonThreads("task-message").atMost(1);
+    private final Executor granting = new DaemonThreads("task-grant").atMost(1);
+    /** The job's code could otherwise queue requests without end. */
+    private final Semaphore roomForAsks = new Semaphore(64);
     /** Attempts that timed out and whose threads have not stopped yet. */
     private final Set<AttemptId> hung = ConcurrentHashMap.newKeySet();
 
@@ -263,12 +267,25 @@ final class ChildProcess {
             pipe.write(
                     new ToChild.Found(find.request(), outputs.find(find.map()).map(ToChild.MapOutputFile::of)));
         } else if (message instanceof FromChild.AskGrant ask) {
-            pipe.write(answer(ask));
+            answerLater(ask, grants.orElseThrow(() -> new IOException("it has sent a forged request")));
         }
     }
 
-    private ToChild.Granted answer(FromChild.AskGrant ask) throws IOException {
-        BucketGrant.Source source = grants.orElseThrow(() -> new IOException("it has sent a forged request"));
+    /** Getting a key may take long, and the job's other messages must not wait for it. */
+    private void answerLater(FromChild.AskGrant ask, BucketGrant.Source source) {
+        roomForAsks.acquireUninterruptibly();
+        granting.execute(() -> {
+            try {
+                pipe.write(answer(ask, source));
+            } catch (IOException e) {
+                LOG.debug("the process of {} accepts no messages: {}", job, e.toString());
+            } finally {
+                roomForAsks.release();
+            }
+        });
+    }
+
+    private static ToChild.Granted answer(FromChild.AskGrant ask, BucketGrant.Source source) {
         try {
             return new ToChild.Granted(ask.request(), Optional.of(source.of(ask.bucket())), Optional.empty());
         } catch (RondoException e) {

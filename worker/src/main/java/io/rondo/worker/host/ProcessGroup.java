@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * that it started, even those whose parent has ended. On other systems its descendants are killed one by one.
  */
 final class ProcessGroup {
+    /** Always passed on: it holds no secret, and keeps tasks from asking for the machine's credentials. */
+    static final String NO_METADATA = "AWS_EC2_METADATA_DISABLED";
+
     private static final Logger LOG = LoggerFactory.getLogger(ProcessGroup.class);
     private static final Optional<Path> SETSID = find("setsid");
     private static final Optional<Path> KILL = find("kill");
@@ -51,7 +54,7 @@ final class ProcessGroup {
         words.addAll(user.map(own -> own.command(command)).orElse(command));
         ProcessBuilder process = new ProcessBuilder(words).directory(directory.toFile());
         if (withoutAws) {
-            process.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
+            process.environment().keySet().removeIf(name -> name.startsWith("AWS_") && !name.equals(NO_METADATA));
         }
         if (user.isPresent()) {
             TaskUser.restrictEnvironment(process);

@@ -35,6 +35,17 @@ class ProgressTimeoutTest {
     }
 
     @Test
+    void anExpiredWaitExcusesNothing() {
+        timeout.enter(attempt, LIMIT, () -> "");
+        BoundedWait wait = new BoundedWait(Duration.ZERO);
+        try (wait) {
+            pass(11);
+            pass(11);
+        }
+        assertTrue(attempt.cancelled());
+    }
+
+    @Test
     void anAttemptThatWaitsForAThrottledBucketDoesNotHang() {
         timeout.enter(attempt, LIMIT, () -> "");
         BoundedWait wait = new BoundedWait();
