@@ -38,10 +38,14 @@ final class Deletion {
         Set<String> deleted = server.ask(
                 bucket.withKey(keys.get(0)),
                 "deleted",
-                client -> client.deleteObjects(request).deleted().stream().map(DeletedObject::key).collect(Collectors.toSet()));
+                client -> client.deleteObjects(request).deleted().stream()
+                        .map(DeletedObject::key)
+                        .collect(Collectors.toSet()));
         // The answer is 200 also if keys remain. Alone, each is tried again, or refused with its reason.
         for (String key : keys) {
-            if (!deleted.contains(key)) { deleteAlone(key); }
+            if (!deleted.contains(key)) {
+                deleteAlone(key);
+            }
         }
     }
 

@@ -59,7 +59,7 @@ final class Server {
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .addPlugin(LegacyMd5Plugin.create())
                 .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry())
-.apiCallAttemptTimeout(LONGEST_TRY)
+                        .apiCallAttemptTimeout(LONGEST_TRY)
                         .addExecutionInterceptor(new WithoutEchoedPrefix()));
         access.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
@@ -125,7 +125,8 @@ final class Server {
                 }
                 if (mayBeFirst
                         && !hasAnswered
-                        && (Refusals.isTimeout(e) || Refusals.isUnreachable(e)) && patience.hasLasted(Patience.AT_FIRST)) {
+                        && (Refusals.isTimeout(e) || Refusals.isUnreachable(e))
+                        && patience.hasLasted(Patience.AT_FIRST)) {
                     throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
                 if (patience.hasLasted(Patience.LONGEST)) {

@@ -126,7 +126,20 @@ public final class SparkEngine implements Engine {
         }
     }
 
+    /** Hadoop's file systems for other object stores only imitate the rename that commits an output. */
+    static void requireRenaming(String place) {
+        if (place.matches("(?is)(gs|abfss?|wasbs?|oss):.*")) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + place
+                            + " cannot be made to appear whole. Write to hdfs: or s3:, and copy the result.");
+        }
+    }
+
     private void requireWritable(PlannedOutput output) {
+        if (!output.isSink()) {
+            requireRenaming(output.place());
+        }
         if (!output.isSink() && !(driver.storages().of(output.place()) instanceof BucketStorage)) {
             driver.storages().output(output.place());
         }

@@ -28,9 +28,14 @@ final class ParentGrants implements BucketGrant.Source {
         CompletableFuture<ToChild.Granted> answer = new CompletableFuture<>();
         requests.put(request, answer);
         worker.accept(new FromChild.AskGrant(request, bucket));
-        ToChild.Granted granted = answer.completeOnTimeout(null, LONGEST_MINUTES, TimeUnit.MINUTES).join();
+        ToChild.Granted granted = answer.completeOnTimeout(null, LONGEST_MINUTES, TimeUnit.MINUTES)
+                .join();
         if (granted == null) {
-            throw new RondoException(ErrorKind.RETRYABLE, "bucket-unreachable", "The worker has got no key for the bucket " + bucket + " in " + LONGEST_MINUTES + " minutes. See the worker's log.");
+            throw new RondoException(
+                    ErrorKind.RETRYABLE,
+                    "bucket-unreachable",
+                    "The worker has got no key for the bucket " + bucket + " in " + LONGEST_MINUTES
+                            + " minutes. See the worker's log.");
         }
         return granted.grant().orElseThrow(() -> {
             ToChild.Refusal why = granted.refusal().orElseThrow();

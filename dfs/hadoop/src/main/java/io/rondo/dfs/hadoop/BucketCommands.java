@@ -56,8 +56,12 @@ final class BucketCommands {
         boolean copies = COPYING_IN.contains(command) || COPYING_OUT.contains(command);
         if (copies && words.stream().anyMatch(word -> word.matches("-p[topaxc]*"))) {
             throw refusal(command + " -p", "a bucket has no owners and permissions, and sets times itself");
-        } else if (COPYING_IN.contains(command) && words.contains("-d") && IN_BUCKET.matcher(words.get(words.size() - 1)).matches()) {
-            throw refusal(command + " -d", "a failed copy would leave part of a file. Leave out -d, which saves nothing here");
+        } else if (COPYING_IN.contains(command)
+                && words.contains("-d")
+                && IN_BUCKET.matcher(words.get(words.size() - 1)).matches()) {
+            throw refusal(
+                    command + " -d",
+                    "a failed copy would leave part of a file. Leave out -d, which saves nothing here");
         } else if (command.equals("-tail") && words.contains("-f")) {
             throw refusal("-tail -f", "an object does not grow");
         } else if (!copies && !OTHERS.contains(command)) {
