@@ -1,5 +1,6 @@
 package io.rondo.worker.child;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketGrant;
@@ -33,7 +34,7 @@ final class ParentGrants implements BucketGrant.Source {
         if (granted == null) {
             throw new RondoException(
                     ErrorKind.RETRYABLE,
-                    "bucket-unreachable",
+                    ErrorCode.TASK_TIMEOUT.text(),
                     "The worker has got no key for the bucket " + bucket + " in " + LONGEST_MINUTES
                             + " minutes. See the worker's log.");
         }
