@@ -16,6 +16,7 @@ import io.rondo.api.Text;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
+import io.rondo.engine.planner.WholeFiles;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.minicluster.MiniCluster;
@@ -81,6 +82,7 @@ class BucketCommitTest {
     /** One job's steps, as a worker takes them. */
     private final class Commit {
         private final Owner owner = new Owner(UUID.randomUUID().toString(), "j1-1");
+        private final String output = BucketCommitTest.this.output;
         private final String version;
         private List<PrivateFile> files;
         private String receipt;
@@ -285,6 +287,95 @@ class BucketCommitTest {
             }
         });
         assertEquals(BucketJobs.plan(overtaken, output), BucketJobs.plan(S3, output));
+    }
+
+    private static BucketStorage refusing(String uri, String code) {
+        return BucketJobs.before(Set.of("get"), uri, () -> {
+            throw RondoException.user(code, "Refused.");
+        });
+    }
+
+    @Test
+    void aPartitionIsNotReadWithoutTheSuccessFileAboveIt() throws IOException {
+        new Commit("new").take(0, 4);
+        server.put(bucket, "x/out/a=\"ü %2F/stray", "stray");
+        String partition = output + "/a=\"ü %2F";
+        assertEquals(
+                1,
+                BucketJobs.plan(refusing("/reserved$", "access-denied"), partition)
+                        .size());
+        assertRefused("access-denied", () -> BucketJobs.plan(refusing("/_SUCCESS$", "access-denied"), partition));
+        assertRefused("bucket-refused", () -> BucketJobs.plan(refusing("/reserved$", "bucket-refused"), partition));
+    }
+
+    @Test
+    void anOutputWithinAnotherIsReadAndNotOverwrittenWhileItIsWritten() throws IOException {
+        String outer = output;
+        new Commit("old").take(0, 4);
+        Commit early = new Commit("early").take(0, 1);
+        Commit late = new Commit("late");
+        Commit last = new Commit("last");
+        output = outer + "/day=2";
+        Commit inner = new Commit("new").take(0, 2);
+        assertRefused("output-reserved", () -> early.take(1, 2));
+        early.take(3, 4);
+        assertRefused("output-reserved", () -> late.take(0, 1));
+        inner.take(2, 4);
+        assertEquals(List.of("old", "new", "new", "old"), read(outer));
+        assertEquals(NEW, read(output));
+        assertEquals(List.of("new"), read(output + "/a=\"ü %2F"));
+
+        last.take(0, 2)
+                .step(
+                        2,
+                        BucketJobs.before(
+                                Set.of("delete"), () -> assertRefused("input-unfinished", () -> read(outer))));
+        assertEquals(List.of("last", "last"), read(outer));
+    }
+
+    @Test
+    void aJobDoesNotReadTwoVersionsOfAnOutput() throws IOException {
+        String first = output;
+        new Commit("old").take(0, 4);
+        Commit ofFirst = new Commit("new");
+        output = "s3://" + bucket + "/y/out";
+        new Commit("old").take(0, 4);
+        AtomicBoolean replaced = new AtomicBoolean();
+        BucketStorage overtaken = BucketJobs.before(Set.of("get"), "/y/out/", () -> {
+            if (!replaced.getAndSet(true)) {
+                ofFirst.take(0, 4);
+                new Commit("new").take(0, 4);
+            }
+        });
+        assertRefused(
+                "input-unreadable",
+                () -> WholeFiles.of(
+                        Text.lines(first, output, first + "/*.txt"), Map.of(), uri -> overtaken, uri -> uri));
+    }
+
+    @Test
+    void aLatePublicationDoesNotReviveARemovedOutput() throws IOException {
+        new Commit("old").take(0, 4);
+        Commit commit = new Commit("new").take(0, 2);
+        BucketStorage late = BucketJobs.before(Set.of("putIfMatch"), () -> {
+            commit.take(2, 4);
+            server.keys(bucket).forEach(key -> server.delete(bucket, key));
+        });
+        assertRefused("output-damaged", () -> commit.step(2, late));
+        assertEquals(List.of(), server.keys(bucket));
+    }
+
+    @Test
+    void aRecordThatLeadsOutOfItsBucketIsFollowedOnlyIfItIsNamed() throws IOException {
+        BucketJobs.dieReserving(output, "s3://" + server.newBucket() + "/out");
+        assertRefused("output-reserved", () -> BucketJobs.run(S3, output, "new", () -> {}));
+        assertRefused("output-reserved", () -> BucketJobs.recover(output, AN_HOUR));
+        String entry = server.keys(bucket).stream()
+                .filter(key -> key.contains(".rondo-run-"))
+                .findFirst()
+                .orElseThrow();
+        BucketJobs.recover("s3://" + bucket + "/" + entry.substring(0, entry.lastIndexOf('/')), AN_HOUR);
+        assertEquals(List.of(), server.keys(bucket));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.rondo.tests.buckets;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
@@ -38,6 +40,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /** The commits of jobs that have no tasks to wait for, on whichever server this JVM uses. */
 final class BucketJobs {
@@ -59,10 +63,18 @@ final class BucketJobs {
     }
 
     static BucketStorage before(Set<String> methods, Action action) {
+        return before(methods, "", action);
+    }
+
+    /** @param uri a regular expression that is found in the request's first argument */
+    static BucketStorage before(Set<String> methods, String uri, Action action) {
         return (BucketStorage) Proxy.newProxyInstance(
                 BucketJobs.class.getClassLoader(), new Class<?>[] {BucketStorage.class}, (proxy, method, arguments) -> {
                     synchronized (proxy) {
-                        if (methods.contains(method.getName())) {
+                        if (methods.contains(method.getName())
+                                && Pattern.compile(uri)
+                                        .matcher(arguments[0].toString())
+                                        .find()) {
                             action.run();
                         }
                         try {
@@ -77,7 +89,9 @@ final class BucketJobs {
     static final class Job implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            plan.read(Range.of(1, 1)).write(Text.table(args.get(0)));
+            for (String output : args.get(0).split(",")) {
+                plan.read(Range.of(1, 1)).write(Text.table(output));
+            }
         }
     }
 
@@ -101,6 +115,20 @@ final class BucketJobs {
                 commit.commit();
             }
         }
+    }
+
+    /** Leaves the record of a run that dies as it reserves its first output, which is in a bucket. */
+    static void dieReserving(String... outputs) throws IOException {
+        AtomicBoolean dead = new AtomicBoolean();
+        BucketStorage reserving = before(Set.of("putIfAbsent"), "/reserved$", () -> dead.set(true));
+        BucketStorage dying = (BucketStorage) Proxy.newProxyInstance(
+                BucketJobs.class.getClassLoader(), new Class<?>[] {BucketStorage.class}, (proxy, method, arguments) -> {
+                    if (dead.get() && CHANGES.contains(method.getName())) {
+                        throw new IllegalStateException("dead");
+                    }
+                    return method.invoke(reserving, arguments);
+                });
+        assertThrows(IllegalStateException.class, () -> run(dying, String.join(",", outputs), "", () -> {}));
     }
 
     /** Returns two files, and leaves a lost attempt's too. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * One job's output directory in a bucket, and the steps of its commit. A bucket has no rename, so attempts upload to the
@@ -39,6 +40,9 @@ import java.util.UUID;
  */
 public final class BucketOutput implements DirectoryOutput {
     private static final String PLAN = "plan-";
+    /** Within a path in an output: the reservation, plan or run record of a job that writes further down. */
+    private static final Pattern OF_INNER_JOB =
+            Pattern.compile("/" + BucketLayout.HIDDEN + "/|\\.rondo-run-[0-9a-f-]{36}/");
 
     private final BucketStorage bucket;
     private final String destination;
@@ -117,6 +121,15 @@ public final class BucketOutput implements DirectoryOutput {
         List<Entry> old = objects.stream()
                 .filter(object -> !object.uri().startsWith(hiddenOfAll) && !isOurs(object.uri()))
                 .toList();
+        for (Entry object : old) {
+            if (OF_INNER_JOB.matcher(object.uri().substring(inside.length())).find()) {
+                throw RondoException.user(
+                        "output-reserved",
+                        "Another job is writing within the output " + destination + ", as " + object.uri()
+                                + " shows. Wait for its end. If it ran without a cluster and has died, run bin/rondo"
+                                + " recover on its output.");
+            }
+        }
         if (!old.isEmpty() && !overwrite) {
             throw exists("Choose another, remove it, or give --overwrite.");
         }
@@ -218,7 +231,7 @@ public final class BucketOutput implements DirectoryOutput {
             if (published) {
                 return;
             }
-            throw damaged("is committed, but cannot be published: " + hidden + "/" + receipt + " was removed.");
+            throw planRemoved(receipt);
         }
         Plan plan = Wire.of(Plan.class).decode(stored.get().bytes());
         if (!plan.oldFiles().stream().allMatch(uri -> uri.startsWith(inside))) {
@@ -227,7 +240,7 @@ public final class BucketOutput implements DirectoryOutput {
         if (!published) {
             forEach(plan.files(), this::complete);
             FaultPoint.OUTPUT_PUBLISHING.reached();
-            writeSuccess(plan);
+            writeSuccess(plan, receipt);
         }
         FaultPoint.OUTPUT_PUBLISHED.reached();
         bucket.delete(plan.oldFiles());
@@ -243,17 +256,27 @@ public final class BucketOutput implements DirectoryOutput {
         }
     }
 
-    private void writeSuccess(Plan plan) throws IOException {
-        boolean written =
-                (!plan.oldSuccess().isEmpty() && bucket.putIfMatch(success, plan.oldSuccess(), plan.success()))
-                        || bucket.putIfAbsent(success, plan.success()); // also if somebody has removed the old one
+    private void writeSuccess(Plan plan, String receipt) throws IOException {
+        if (!plan.oldSuccess().isEmpty() && bucket.putIfMatch(success, plan.oldSuccess(), plan.success())) {
+            return;
+        }
+        // There was no old one, or it was removed. If the plan went with it, this call is late and must not revive it.
+        boolean planned = bucket.get(hidden + "/" + receipt).isPresent();
+        boolean written = planned && bucket.putIfAbsent(success, plan.success());
         if (!written && !isPublished()) {
+            if (!planned) {
+                throw planRemoved(receipt);
+            }
             throw new RondoException(
                     ErrorKind.RETRYABLE,
                     "destination-in-the-way",
                     "the job is committed, but somebody else has written " + success
                             + " meanwhile. Move that away; publication then goes on by itself.");
         }
+    }
+
+    private RondoException planRemoved(String receipt) {
+        return damaged("is committed, but cannot be published: " + hidden + "/" + receipt + " was removed.");
     }
 
     private RondoException damaged(String how) {

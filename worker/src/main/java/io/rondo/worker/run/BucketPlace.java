@@ -74,6 +74,12 @@ final class BucketPlace implements RunPlace {
         return true;
     }
 
+    @Override
+    public boolean vouchesFor(String output) {
+        String root = uri.substring(0, uri.indexOf('/', uri.indexOf("//") + 2) + 1);
+        return withOneScheme(output).startsWith(withOneScheme(root));
+    }
+
     /** Some servers go on listing a directory that has become empty. */
     @Override
     public boolean exists() throws IOException {

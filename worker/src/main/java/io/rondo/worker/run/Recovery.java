@@ -14,10 +14,12 @@ import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +41,8 @@ public final class Recovery {
     private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
     /** The places in the way that belong to other users. */
     private final List<RunPlace> foreign = new ArrayList<>();
+    /** The outputs and places that the user has named. */
+    private final Set<String> asked = new HashSet<>();
     /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
     private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
@@ -61,6 +65,7 @@ public final class Recovery {
      * @return those that had committed, and whose success nobody has reported
      */
     List<Recovered> before(List<String> directories, Sinks sinks) {
+        asked.addAll(directories);
         List<RunRecord.SinkGroup> groups = List.copyOf(sinks.groups().values());
         Predicate<RunPlace> related = place -> !groups.isEmpty() && writesOnlyTo(groups, place);
         for (String uri : directories) {
@@ -105,6 +110,7 @@ public final class Recovery {
 
     /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */
     public List<Recovered> at(String uri, Programs programs) throws IOException {
+        asked.add(uri.replaceFirst("/$", ""));
         Optional<RunPlace> named = sites.at(uri.replaceFirst("/$", ""));
         if (named.isPresent() && named.get().exists()) {
             found.put(named.get().id(), named.get());
@@ -155,12 +161,34 @@ public final class Recovery {
      */
     private void consider(RunPlace place, Predicate<RunPlace> wanted, Predicate<RunPlace> inTheWay) throws IOException {
         if (place.isOwn()) {
-            if (wanted.test(place)) {
+            if (wanted.test(place) && mayFollow(place, inTheWay)) {
                 found.putIfAbsent(place.id(), place);
             }
         } else if (inTheWay.test(place) && place.exists()) {
             foreign.add(place);
         }
+    }
+
+    /** Asked before the hold is taken, which would make the run look alive to the command that the refusal names. */
+    private boolean mayFollow(RunPlace place, Predicate<RunPlace> inTheWay) {
+        Optional<String> doubt = recordOfLiving(new RunLog(place)).flatMap(run -> doubt(place, run));
+        if (doubt.isPresent() && inTheWay.test(place)) {
+            throw RondoException.user("output-reserved", doubt.get() + ".");
+        }
+        doubt.ifPresent(words -> LOG.warn("{}.", words));
+        return doubt.isEmpty();
+    }
+
+    /** Why a record is not followed: whoever wrote it may lack this user's rights to one of its outputs. */
+    private Optional<String> doubt(RunPlace place, RunRecord run) {
+        return run.outputs().stream()
+                .filter(RunRecord::isDirectory)
+                .map(OutputTarget::uri)
+                .filter(uri -> !place.vouchesFor(uri) && !asked.contains(uri) && !asked.contains(place.uri()))
+                .findFirst()
+                .map(uri -> "The run " + place.uri() + " also writes " + readable(uri) + ", outside its bucket. If it"
+                        + " is alive, wait for its end. If it is dead and you trust it, run bin/rondo recover "
+                        + ShellWords.path(place.uri()) + " on a machine that has that output");
     }
 
     private void refuseForeign() {
@@ -222,6 +250,10 @@ public final class Recovery {
         if (!place.isAt(run.place())) { // the record's outputs are not those beside it, and their run may be alive
             throw new IOException("it was copied, moved or mounted here from " + readable(run.place())
                     + ", and can be recovered only there");
+        }
+        Optional<String> doubt = doubt(place, run); // the record may have been written since the search
+        if (doubt.isPresent()) {
+            throw new IOException(doubt.get());
         }
         int number = log.beginRecovery();
         Optional<Decision> decision = log.decide(Decision.ABORT);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,23 @@ final class BucketOutputs {
     private final Map<String, Optional<Output>> outputs = new HashMap<>();
     /** Those that have been met since they were last compared with the listings, to which a path may add. */
     private final Set<Output> unchecked = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The directories whose reservation or {@code _SUCCESS} this user may not read. */
+    private final Set<String> closed = new HashSet<>();
+
+    /** The versions of the outputs that one job reads, which outlast its listings. */
+    static final class Versions {
+        private final Map<String, Optional<Map<String, Long>>> files = new HashMap<>();
+
+        /** No job's file has the name of another's, so the files tell the version. */
+        private void use(Output output) {
+            if (!files.computeIfAbsent(output.uri(), uri -> output.files()).equals(output.files())) {
+                throw RondoException.user(
+                        "input-unreadable",
+                        "The input " + output.uri() + " was replaced while the job was planned. Run the job again.");
+            }
+        }
+    }
 
     /** A file of {@code _SUCCESS} is not in the listing, which may be older. */
     static final class Incomplete extends IOException {
@@ -86,7 +104,7 @@ final class BucketOutputs {
         for (Found found : files) {
             String uri = found.file().uri();
             Optional<BucketTree> tree = listings.treeWith(uri);
-            if (tree.isEmpty() || around(tree.get(), uri).stream().allMatch(output -> output.has(uri))) {
+            if (tree.isEmpty() || counts(uri, around(tree.get(), uri))) {
                 kept.add(found);
             } else {
                 others.add(uri);
@@ -103,7 +121,29 @@ final class BucketOutputs {
         return kept;
     }
 
-    /** The outputs in which a file lies. An old one that is being deleted may have had others within it. */
+    /** Throws if the job has been given files of another version of an output that was met here. */
+    void requireSame(Versions versions) {
+        outputs.values().forEach(output -> output.ifPresent(versions::use));
+    }
+
+    /**
+     * The innermost output decides, since a job may write into another's output. But while an outer one is reserved,
+     * the inner one may be a part of its old version, which is being deleted.
+     */
+    private static boolean counts(String file, List<Output> around) {
+        if (around.isEmpty()) {
+            return true;
+        }
+        boolean counts = around.get(around.size() - 1).has(file);
+        for (Output outer : around.subList(0, around.size() - 1)) {
+            if (outer.reserved() && outer.has(file) != counts) {
+                throw outer.unfinished();
+            }
+        }
+        return counts;
+    }
+
+    /** The outputs in which a file lies, from the outermost to the innermost. */
     private List<Output> around(BucketTree tree, String file) throws IOException {
         List<String> directories = new ArrayList<>();
         for (int slash = file.indexOf('/', file.indexOf("//") + 2); slash >= 0; slash = file.indexOf('/', slash + 1)) {
@@ -117,12 +157,27 @@ final class BucketOutputs {
         }
         boolean ofJob = BucketLayout.isNamedAfterJob(file);
         boolean inPartition = tree.prefix().contains("=");
-        for (int i = 1; i < directories.size() && around.isEmpty(); i++) { // a whole bucket is no output
-            if (ofJob || (inPartition && !tree.covers(directories.get(i)))) {
-                unlisted(tree.bucket(), directories.get(i)).ifPresent(around::add);
+        if (around.isEmpty()) {
+            for (String directory : directories.subList(1, directories.size())) { // a whole bucket is no output
+                if (tree.covers(directory) ? ofJob && around.isEmpty() : ofJob || inPartition) {
+                    unlisted(tree.bucket(), directory).ifPresent(around::add);
+                }
             }
         }
+        if (ofJob && around.stream().allMatch(output -> output.files().isEmpty())) {
+            requireOpen(directories, file);
+        }
         return around;
+    }
+
+    private void requireOpen(List<String> directories, String file) {
+        if (directories.stream().anyMatch(closed::contains)) {
+            throw RondoException.user(
+                    "access-denied",
+                    "The input " + file + " was written by a job, and only the _SUCCESS of that job's output tells"
+                            + " whether it counts. Get the right to read that file, or name the input's files one by"
+                            + " one.");
+        }
     }
 
     private Optional<Output> asListed(BucketTree tree, String directory) throws IOException {
@@ -139,7 +194,7 @@ final class BucketOutputs {
                     directory,
                     ofOthers // as Hadoop and Spark write them, which is known without a request
                             ? Optional.of(new Output(directory, true, false, Optional.empty()))
-                            : read(tree.bucket(), directory, reserved));
+                            : read(tree.bucket()::get, directory, reserved));
         }
         outputs.get(directory).ifPresent(unchecked::add);
         return outputs.get(directory);
@@ -148,18 +203,31 @@ final class BucketOutputs {
     /** A directory above the listing, or one whose publication has ended between two of the listing's pages. */
     private Optional<Output> unlisted(BucketStorage bucket, String directory) throws IOException {
         if (!outputs.containsKey(directory)) {
-            try {
-                outputs.put(directory, read(bucket, directory, false));
-            } catch (RondoException e) {
-                outputs.put(directory, Optional.empty()); // a user may have the right to read nothing above the input
-            }
+            outputs.put(directory, read(uri -> ifAllowed(bucket, directory, uri), directory, false));
         }
         outputs.get(directory).ifPresent(unchecked::add);
         return outputs.get(directory);
     }
 
+    /** A user may have the right to read nothing above the input. */
+    private Optional<Content> ifAllowed(BucketStorage bucket, String directory, String uri) throws IOException {
+        try {
+            return bucket.get(uri);
+        } catch (RondoException e) {
+            if (!e.code().equals("access-denied")) {
+                throw e;
+            }
+            closed.add(directory);
+            return Optional.empty();
+        }
+    }
+
+    private interface Contents {
+        Optional<Content> get(String uri) throws IOException;
+    }
+
     /** The reservation is read first, since it is removed after {@code _SUCCESS} is written. */
-    private Optional<Output> read(BucketStorage bucket, String directory, boolean seenReserved) throws IOException {
+    private Optional<Output> read(Contents bucket, String directory, boolean seenReserved) throws IOException {
         boolean reserved = seenReserved
                 || bucket.get(directory + "/" + BucketLayout.RESERVATION).isPresent();
         Optional<Content> success = bucket.get(directory + "/" + BucketLayout.SUCCESS);

@@ -24,6 +24,7 @@ final class InputFiles {
 
     private final Function<String, Storage> storages;
     private final Function<String, String> resolve;
+    private final BucketOutputs.Versions versions;
     private Listings listings;
     private TableDirectories tables;
     private BucketOutputs outputs;
@@ -33,6 +34,12 @@ final class InputFiles {
      * @param resolve turns a path of the program into a URI
      */
     InputFiles(Function<String, Storage> storages, Function<String, String> resolve) {
+        this(storages, resolve, new BucketOutputs.Versions());
+    }
+
+    /** @param versions shared by the inputs of a job */
+    InputFiles(Function<String, Storage> storages, Function<String, String> resolve, BucketOutputs.Versions versions) {
+        this.versions = versions;
         this.storages = storages;
         this.resolve = resolve;
         forgetListings();
@@ -54,7 +61,9 @@ final class InputFiles {
     List<Found> of(String path) throws IOException {
         for (int listing = 1; ; listing++) {
             try {
-                return listed(path);
+                List<Found> files = listed(path);
+                outputs.requireSame(versions);
+                return files;
             } catch (BucketOutputs.Incomplete e) {
                 if (listing == MAX_LISTINGS) {
                     throw RondoException.user("input-unreadable", e.getMessage());

@@ -40,6 +40,7 @@ public final class InputSplitter {
     private static final int MIN_SLICE_BYTES = 8 << 10;
 
     private final Function<String, Storage> storages;
+    private final BucketOutputs.Versions versions = new BucketOutputs.Versions();
     private final long splitBytes;
     private final Map<String, String> settings;
 
@@ -99,7 +100,7 @@ public final class InputSplitter {
 
     private List<InputSplit> fromFiles(int input, Input<?, ?> description, Function<String, String> resolve) {
         Packer packer = new Packer(input);
-        InputFiles files = new InputFiles(storages, resolve);
+        InputFiles files = new InputFiles(storages, resolve, versions);
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         for (String path : description.paths()) {
             try {
