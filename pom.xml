@@ -45,6 +45,7 @@
     <module>clients/cli</module>
     <module>integrations/jdbc</module>
     <module>integrations/s3</module>
+    <module>integrations/iceberg</module>
     <module>examples/jobs</module>
     <module>examples/benchmarks</module>
     <module>system-tests</module>
@@ -71,7 +72,7 @@
     <archunit.version>1.4.1</archunit.version>
     <asm.version>9.9.1</asm.version> <!-- must read the class files of the newest Java -->
     <assertj.version>3.12.2</assertj.version>
-    <avro.version>1.11.5</avro.version> <!-- Hadoop's, with which it shares a class path -->
+    <avro.version>1.12.2</avro.version> <!-- Iceberg fails with Hadoop's 1.11, and Hadoop works with this -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <brotli.version>0.1.2</brotli.version>
@@ -84,12 +85,14 @@
     <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <jackson.version>2.18.13</jackson.version>
+    <iceberg.version>1.12.0</iceberg.version>
+    <jackson.version>2.22.3</jackson.version>
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
     <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.11.4</lz4.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
@@ -97,9 +100,10 @@
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.18</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
+    <sqlite.version>3.53.4.0</sqlite.version>
     <tpch.version>1.2</tpch.version>
     <zookeeper.version>3.9.7</zookeeper.version>
     <zstd.version>1.5.7-29</zstd.version>
@@ -243,6 +247,11 @@
         <artifactId>rondo-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-iceberg</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- Imported bills of materials; Netty's stands first, so that its version holds for gRPC, ZooKeeper and Hadoop. -->
       <dependency>
         <groupId>io.netty</groupId>
@@ -305,6 +314,26 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-core</artifactId>
+        <version>${iceberg.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-api</artifactId>
+        <version>${iceberg.version}</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>

@@ -1,0 +1,2 @@
+/** Iceberg tables as sources and sinks. */
+package io.rondo.iceberg;
