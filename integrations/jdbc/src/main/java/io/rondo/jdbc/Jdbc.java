@@ -100,4 +100,12 @@ public final class Jdbc {
         }
         return new TableSink<>(database, new Table<>(table, type));
     }
+
+    /** As {@link #table(String, Class)}, with a choice of what becomes of the rows that the table has. */
+    public <R extends Record> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
+        if (mode != WriteMode.append()) {
+            throw new IllegalPlan("Jdbc can only append to " + table + ".");
+        }
+        return table(table, type);
+    }
 }
