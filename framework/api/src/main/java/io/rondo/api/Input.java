@@ -16,12 +16,24 @@ import java.util.Optional;
  * @param keyType the class of the keys that the format reads
  * @param valueType the class of the values that the format reads
  * @param compression what {@link #compressed} has named, or the empty string
+ * @param position what {@link #incremental} has named, or the empty string
  */
 public record Input<K, V>(
-        List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType, String compression)
+        List<String> paths,
+        InputFormat<K, V> format,
+        Class<K> keyType,
+        Class<V> valueType,
+        String compression,
+        String position)
         implements Origin<K, V> {
     public Input {
         paths = List.copyOf(paths);
+    }
+
+    /** Files that are all read in each run. */
+    public Input(
+            List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType, String compression) {
+        this(paths, format, keyType, valueType, compression, "");
     }
 
     /** Files whose compression is not named. */
@@ -47,7 +59,24 @@ public record Input<K, V>(
             throw new IllegalPlan("The files of " + format.name() + " are not decompressed as a whole. Leave out"
                     + " compressed for " + name() + ".");
         }
-        return new Input<>(paths, format, keyType, valueType, name);
+        return new Input<>(paths, format, keyType, valueType, name, position);
+    }
+
+    /**
+     * Only those of the files that no committed run has read. The list of what was read, the position, is committed by
+     * the same decision as the job's outputs. If no incremental input has anything new, the job does not run.
+     *
+     * @param path where the position is kept: a path of its own, as that of an output
+     * @throws IllegalPlan if the path is empty, or a position was named before
+     */
+    public Input<K, V> incremental(String path) {
+        if (path.isEmpty()) {
+            throw new IllegalPlan("incremental needs the path at which the position of " + name() + " is kept.");
+        }
+        if (!position.isEmpty()) {
+            throw new IllegalPlan("incremental repeats an earlier choice. Leave out one of the two.");
+        }
+        return new Input<>(paths, format, keyType, valueType, compression, path);
     }
 
     /**

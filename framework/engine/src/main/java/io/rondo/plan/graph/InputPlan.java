@@ -29,7 +29,8 @@ public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped)
                         format.configured(settings),
                         input.keyType(),
                         input.valueType(),
-                        input.compression())
+                        input.compression(),
+                        input.position())
                 : input;
     }
 
