@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.text.ShellWords;
@@ -39,6 +40,13 @@ import org.apache.commons.cli.Options;
 public final class SubmitCommand extends Command {
     static final String EXAMPLES = "examples";
     private static final String SPARK = "spark";
+    private static final Map<String, SaveMode> MODES = Map.of(
+            "overwrite",
+            SaveMode.OVERWRITE,
+            "append",
+            SaveMode.APPEND,
+            "overwrite-partitions",
+            SaveMode.OVERWRITE_PARTITIONS);
 
     SubmitCommand() {
         super(
@@ -76,6 +84,9 @@ public final class SubmitCommand extends Command {
         options.addOption(option("rejects", "PATH", "write bad rows of the inputs to this directory, and go on"));
         options.addOption(option("max-rejects", "LIMIT", "fail with more bad rows than this, such as 100 or 0.5%"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
+        options.addOption(option("append", null, "add the job's files to existing output directories"));
+        options.addOption(
+                option("overwrite-partitions", null, "replace only the directories by value that the job writes to"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors"));
 
@@ -106,6 +117,7 @@ public final class SubmitCommand extends Command {
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
         boolean spark = onSpark(line);
+        mode(line); // refuses two of them before anything starts
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
         try (JobShutdownHook interruption = JobShutdownHook.guard(
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
@@ -229,6 +241,18 @@ public final class SubmitCommand extends Command {
         return spark;
     }
 
+    private static SaveMode mode(CommandLine line) {
+        List<String> given =
+                MODES.keySet().stream().filter(line::hasOption).sorted().toList();
+        if (given.size() > 1) {
+            throw new UsageException(
+                    "Give only one of --" + String.join(" and --", given)
+                            + ". A program can choose a mode for each output, with Output.mode.",
+                    null);
+        }
+        return given.isEmpty() ? SaveMode.ERROR_IF_EXISTS : MODES.get(given.get(0));
+    }
+
     private static void checkProgram(Class<? extends Program> program, CommandLine line, Arguments words) {
         if (line.getArgList().get(0).equals(EXAMPLES)) { // none of them reads an argument later
             Plans.defineWithAllArguments(Plans.program(program), words.arguments(), Map.of());
@@ -274,7 +298,7 @@ public final class SubmitCommand extends Command {
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 all = all.setting(setting.getKey(), setting.getValue());
             }
-            return line.hasOption("overwrite") ? all.overwrite() : all;
+            return all.mode(mode(line));
         }
     }
 

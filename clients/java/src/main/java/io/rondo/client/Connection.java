@@ -100,7 +100,7 @@ final class Connection implements AutoCloseable {
             Options options,
             Map<String, String> hints) {
         JobRequest plain = JobRequest.of(
-                program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.overwriting());
+                program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.mode());
         Map<String, String> settings = new HashMap<>(plain.settings());
         settings.putAll(hints);
         int own = Math.min(1, code.size());
@@ -111,7 +111,7 @@ final class Connection implements AutoCloseable {
                 code.subList(own, code.size()),
                 plain.files(),
                 settings,
-                plain.overwrite(),
+                plain.mode(),
                 plain.splitBytes(),
                 plain.reducers(),
                 plain.user());

@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import java.nio.file.Path;
 
@@ -25,4 +26,12 @@ public interface JobOptions<T> {
 
     /** Replaces outputs that exist, at the moment of the commit. */
     T overwrite();
+
+    /**
+     * Chooses the mode of the output directories for which the program chooses none, like {@code --append} and {@code
+     * --overwrite-partitions}. It replaces an earlier choice, and {@link #overwrite}.
+     */
+    default T mode(SaveMode mode) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement mode.");
+    }
 }

@@ -2,6 +2,7 @@ package io.rondo.client;
 
 import io.rondo.api.Args;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -46,7 +47,12 @@ class JobRunner implements Jobs {
 
     @Override
     public Jobs overwrite() {
-        return new JobRunner(connection, temporary, options.overwrite());
+        return mode(SaveMode.OVERWRITE);
+    }
+
+    @Override
+    public Jobs mode(SaveMode mode) {
+        return new JobRunner(connection, temporary, options.mode(mode));
     }
 
     @Override
@@ -152,7 +158,7 @@ class JobRunner implements Jobs {
             String uri = connection.engine().paths().uri(path);
             return BucketLayout.isTaken(connection.engine().storage(uri), uri);
         });
-        if (exists && !options.overwriting()) {
+        if (exists && options.mode() == SaveMode.ERROR_IF_EXISTS) {
             throw JobFailed.of(
                     null,
                     RondoException.user(

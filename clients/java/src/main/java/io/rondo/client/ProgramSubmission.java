@@ -1,6 +1,7 @@
 package io.rondo.client;
 
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.engine.planner.LoadedProgram;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,12 @@ record ProgramSubmission(
 
     @Override
     public Submission overwrite() {
-        return new ProgramSubmission(connection, program, arguments, options.overwrite());
+        return mode(SaveMode.OVERWRITE);
+    }
+
+    @Override
+    public Submission mode(SaveMode mode) {
+        return new ProgramSubmission(connection, program, arguments, options.mode(mode));
     }
 
     @Override

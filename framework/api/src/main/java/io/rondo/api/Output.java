@@ -3,13 +3,32 @@ package io.rondo.api;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.plan.compress.CompressedOutput;
+import java.util.Optional;
 
 /**
  * A directory of part files in a format, for a plan to write to. Each task that writes to it leaves one part file.
  *
- * @param path the directory, which must not exist unless the job is submitted with {@code --overwrite}
+ * @param path the directory, which must not exist unless a {@link SaveMode} allows it
+ * @param mode empty if the submitter chooses it, with an option such as {@code --overwrite}
  */
-public record Output<K, V>(String path, OutputFormat<K, V> format) implements Destination<K, V> {
+public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<SaveMode> mode)
+        implements Destination<K, V> {
+    public Output(String path, OutputFormat<K, V> format) {
+        this(path, format, Optional.empty());
+    }
+
+    /**
+     * The same output with a mode, which takes precedence over the submitter's options.
+     *
+     * @throws IllegalPlan if the output's mode was chosen before
+     */
+    public Output<K, V> mode(SaveMode chosen) {
+        if (mode.isPresent()) {
+            throw new IllegalPlan("mode repeats an earlier choice. Leave out one of the two.");
+        }
+        return new Output<>(path, format, Optional.of(chosen));
+    }
+
     @Override
     public String name() {
         return path;
@@ -29,6 +48,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format) implements De
         }
         return new Output<>(
                 path,
-                format.compressedWithin(compression).orElseGet(() -> new CompressedOutput<>(format, compression)));
+                format.compressedWithin(compression).orElseGet(() -> new CompressedOutput<>(format, compression)),
+                mode);
     }
 }

@@ -235,7 +235,7 @@ final class PlanRecorder implements Plan {
             }
         }
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
-                ? new Output<>(files.path(), files.format().forValues(types.valueClass()))
+                ? new Output<>(files.path(), files.format().forValues(types.valueClass()), files.mode())
                 : sink;
         outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
     }

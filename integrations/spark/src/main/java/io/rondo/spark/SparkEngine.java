@@ -107,7 +107,7 @@ public final class SparkEngine implements Engine {
                 request.libraries(),
                 request.files(),
                 request.settings(),
-                request.overwrite(),
+                request.mode(),
                 request.splitBytes(),
                 reducers,
                 request.user());

@@ -2,6 +2,7 @@ package io.rondo.engine.planner;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
@@ -95,7 +96,7 @@ public final class JobPlanner {
     public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
-        List<PlannedOutput> outputs = outputs(plan, request.overwrite(), writable, listener);
+        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, listener);
         List<InputSplit> splits =
                 new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
         OutputLocations.requireNoInputReplaced(outputs, splits);
@@ -250,7 +251,7 @@ public final class JobPlanner {
         Program program = request.program().program();
         try {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
-            return request.overwrite()
+            return request.mode() != SaveMode.ERROR_IF_EXISTS
                     ? Plans.defineWithAllArguments(program, request.arguments(), request.settings())
                     : Plans.defineWithLines(program, request.arguments(), request.settings());
         } catch (IllegalPlan | RondoException e) {
@@ -273,17 +274,18 @@ public final class JobPlanner {
     }
 
     private List<PlannedOutput> outputs(
-            JobPlan plan, boolean overwrite, Consumer<PlannedOutput> writable, PlanningListener listener) {
+            JobPlan plan, SaveMode given, Consumer<PlannedOutput> writable, PlanningListener listener) {
         List<String> directories = plan.outputPaths().stream().map(paths::uri).toList();
         OutputLocations.requireSeparate(directories);
         if (checksOutputs) {
             directories.forEach(this::requireOutputStorage);
         }
-        boolean mayExist = listener.defined(plan, directories) || overwrite;
+        boolean mayExist = listener.defined(plan, directories);
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files -> directory(output.name(), files.path(), overwrite, mayExist))
+                    .map(files ->
+                            directory(output.name(), files.path(), files.mode().orElse(given), mayExist))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
@@ -302,11 +304,14 @@ public final class JobPlanner {
         }
     }
 
-    private PlannedOutput directory(String name, String path, boolean overwrite, boolean mayExist) {
+    private PlannedOutput directory(String name, String path, SaveMode mode, boolean mayExist) {
+        if (mode == SaveMode.APPEND || mode == SaveMode.OVERWRITE_PARTITIONS) {
+            throw RondoException.user("output-unusable", "The output " + path + " cannot be added to by this version.");
+        }
         String uri = paths.uri(path);
         Storage storage = storages.apply(uri);
         try {
-            if (checksOutputs && !mayExist && BucketLayout.isTaken(storage, uri)) {
+            if (checksOutputs && !mayExist && mode == SaveMode.ERROR_IF_EXISTS && BucketLayout.isTaken(storage, uri)) {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"
@@ -316,6 +321,6 @@ public final class JobPlanner {
             throw new RondoException(
                     ErrorKind.USER, "output-unusable", "The output " + path + " cannot be used: " + e, e);
         }
-        return PlannedOutput.directory(name, uri, overwrite);
+        return PlannedOutput.directory(name, uri, mode == SaveMode.OVERWRITE);
     }
 }

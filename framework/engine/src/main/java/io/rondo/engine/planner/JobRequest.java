@@ -1,5 +1,6 @@
 package io.rondo.engine.planner;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.Map;
 
 /**
  * What the user submits. {@code jars} contain the program; {@code reducers} is used if the plan does not set their
- * number.
+ * number, and {@code mode} for the directories that have none in the plan.
  */
 public record JobRequest(
         LoadedProgram program,
@@ -18,10 +19,29 @@ public record JobRequest(
         List<Path> libraries,
         List<Path> files,
         Map<String, String> settings,
-        boolean overwrite,
+        SaveMode mode,
         long splitBytes,
         ReducerCount reducers,
         String user) {
+    /** A request that either overwrites its outputs or needs them not to exist. */
+    public JobRequest(
+            LoadedProgram program,
+            List<Path> jars,
+            List<String> arguments,
+            List<Path> libraries,
+            List<Path> files,
+            Map<String, String> settings,
+            boolean overwrite,
+            long splitBytes,
+            ReducerCount reducers,
+            String user) {
+        this(program, jars, arguments, libraries, files, settings, modeOf(overwrite), splitBytes, reducers, user);
+    }
+
+    private static SaveMode modeOf(boolean overwrite) {
+        return overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS;
+    }
+
     /**
      * A program of this class path, with what {@code bin/submit} would be given for it.
      *
@@ -36,6 +56,17 @@ public record JobRequest(
             Map<String, String> given,
             Settings others,
             boolean overwrite) {
+        return of(program, arguments, files, given, others, modeOf(overwrite));
+    }
+
+    /** The same with any mode. */
+    public static JobRequest of(
+            LoadedProgram program,
+            List<String> arguments,
+            List<Path> files,
+            Map<String, String> given,
+            Settings others,
+            SaveMode mode) {
         Map<String, String> engine = new HashMap<>(others.given());
         Map<String, String> own = new HashMap<>();
         given.forEach((key, value) -> (key.startsWith("rondo.") ? engine : own).put(key, value));
@@ -48,7 +79,7 @@ public record JobRequest(
                 List.of(),
                 files,
                 own,
-                overwrite,
+                mode,
                 settings.bytes(SettingKey.SPLIT_SIZE),
                 ReducerCount.of(settings),
                 System.getProperty("user.name"));
@@ -69,7 +100,6 @@ public record JobRequest(
     }
 
     private JobRequest withSettings(Map<String, String> others) {
-        return new JobRequest(
-                program, jars, arguments, libraries, files, others, overwrite, splitBytes, reducers, user);
+        return new JobRequest(program, jars, arguments, libraries, files, others, mode, splitBytes, reducers, user);
     }
 }
