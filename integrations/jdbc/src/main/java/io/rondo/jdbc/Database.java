@@ -23,6 +23,10 @@ import javax.sql.XADataSource;
 record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot) {
     private static final String XA_SOURCE = "org.postgresql.xa.PGXADataSource";
 
+    Dialect dialect() {
+        return url.dialect();
+    }
+
     Session connect() throws Exception {
         Properties properties = new Properties();
         passwords().forEach(properties::setProperty);
@@ -30,7 +34,7 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
             properties.put("reWriteBatchedInserts", "true");
         }
         try {
-            return new Session(driver().connect(url.forDriver(), properties));
+            return new Session(driver().connect(url.forDriver(), properties), dialect());
         } catch (SQLException e) {
             throw withoutUrl(e);
         }

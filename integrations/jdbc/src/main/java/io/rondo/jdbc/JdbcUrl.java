@@ -31,8 +31,12 @@ record JdbcUrl(String text) {
         }
     }
 
+    Dialect dialect() {
+        return Dialect.of(text);
+    }
+
     boolean isPostgres() {
-        return text.startsWith("jdbc:postgresql:");
+        return dialect() == Dialect.POSTGRES;
     }
 
     /** One identifier in this database's quotes. Some databases take a backslash within them for an escape. */
@@ -41,7 +45,7 @@ record JdbcUrl(String text) {
             throw new IllegalPlan("The name '" + name + "' cannot be quoted for " + this
                     + ": it must not be empty or have a NUL, and only in PostgreSQL may it have a backslash.");
         }
-        String quote = text.startsWith("jdbc:mysql:") || text.startsWith("jdbc:mariadb:") ? "`" : "\"";
+        String quote = dialect() == Dialect.MARIADB ? "`" : "\"";
         return quote + name.replace(quote, quote + quote) + quote;
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 /** Runs statements on a connection. Errors that no retry can mend are thrown as an {@link IllegalPlan}. */
-record Session(Connection connection) implements Closeable {
+record Session(Connection connection, Dialect dialect) implements Closeable {
     /**
      * The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights
      * and triggers.

@@ -36,7 +36,7 @@ final class XaCommitter implements Committer {
     XaCommitter(XAConnection connection, List<StagingTable> tables, String job, long call) throws SQLException {
         this.connection = connection;
         this.transactions = connection.getXAResource();
-        this.session = new Session(connection.getConnection());
+        this.session = new Session(connection.getConnection(), Dialect.POSTGRES);
         this.tables = tables;
         this.marker = new Marker(session, tables.get(0).name(), job);
         this.call = call;

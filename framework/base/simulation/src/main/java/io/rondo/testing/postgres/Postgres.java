@@ -1,24 +1,17 @@
 package io.rondo.testing.postgres;
 
-import io.rondo.base.disk.Disk;
+import io.rondo.testing.database.Clients;
+import io.rondo.testing.database.ServerHome;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
+import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A server of the machine's PostgreSQL in a temporary directory. Its user {@code etl} has a password and is no
@@ -28,134 +21,140 @@ public final class Postgres implements AutoCloseable {
     public static final String PASSWORD = "swordfish";
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
-    private static final boolean ROOT = System.getProperty("user.name").equals("root");
-    private static final Duration START = Duration.ofMinutes(2);
+    private static final String PASSWORD_LOGINS = "host all,replication all 127.0.0.1/32 md5\n";
 
+    private final String adminPassword = UUID.randomUUID().toString();
     private final Path programs = programs();
-    private final Path directory = Files.createTempDirectory("rondo-postgres");
-    private final int port = freePort();
-    private final Thread hook = new Thread(() -> this.server.destroy());
-    private volatile Process server;
+    private final ServerHome home = new ServerHome("postgres");
+    private final List<String> settings;
 
-    /** Skips the test if PostgreSQL is not installed, unless {@code RONDO_NEEDS_POSTGRES} is set. */
+    /**
+     * A server that can prepare transactions. Skips the test if PostgreSQL is not installed, unless {@code
+     * RONDO_NEEDS_POSTGRES} is set.
+     */
     public Postgres() throws Exception {
-        if (ROOT) {
-            run(List.of("chown", "nobody", directory.toString()));
-        }
-        run(command("initdb", "--no-sync", "--no-locale", "-E", "UTF8", "-U", "admin", "-A", "trust"));
-        Files.writeString(
-                directory.resolve("data/pg_hba.conf"),
-                "host all admin 127.0.0.1/32 trust\nhost all etl 127.0.0.1/32 md5\n");
+        this(List.of("max_prepared_transactions=20"));
+    }
+
+    /** A server as it comes, but for the given settings, such as {@code wal_level=logical}. */
+    public static Postgres withDefaults(String... settings) throws Exception {
+        return new Postgres(List.of(settings));
+    }
+
+    private Postgres(List<String> settings) throws Exception {
+        this.settings = settings;
+        home.run(command("initdb", "--no-sync", "--no-locale", "-E", "UTF8", "-U", "admin", "-A", "trust"));
+        Files.writeString(home.file("data/pg_hba.conf"), "host all admin 127.0.0.1/32 trust\n" + PASSWORD_LOGINS);
         start();
-        Runtime.getRuntime().addShutdownHook(hook);
-        try (Connection admin = DriverManager.getConnection(address() + "?user=admin")) {
-            admin.createStatement()
-                    .execute("SET password_encryption = md5; CREATE USER etl PASSWORD '" + PASSWORD
-                            + "'; CREATE SCHEMA AUTHORIZATION etl;" + " GRANT CREATE ON DATABASE postgres TO etl");
-        }
+        sql(
+                address() + "?user=admin",
+                "SET password_encryption = md5; CREATE USER etl PASSWORD '" + PASSWORD
+                        + "'; CREATE SCHEMA AUTHORIZATION etl; GRANT CREATE ON DATABASE postgres TO etl;"
+                        + " ALTER USER admin PASSWORD '" + adminPassword + "'");
         // Other users of this machine can reach the port.
-        Files.writeString(directory.resolve("data/pg_hba.conf"), "host all etl 127.0.0.1/32 md5\n");
-        run(command("pg_ctl", "reload"));
+        Files.writeString(home.file("data/pg_hba.conf"), PASSWORD_LOGINS);
+        home.run(command("pg_ctl", "reload"));
+    }
+
+    private Postgres(Postgres primary) throws IOException {
+        this.settings = primary.settings;
+        home.run(command(
+                "pg_basebackup",
+                "--no-sync",
+                "-R",
+                "-c",
+                "fast",
+                "-d",
+                primary.adminUrl().substring("jdbc:".length())));
+        start();
+    }
+
+    /** A hot standby that follows this server. */
+    public Postgres newStandby() throws IOException {
+        return new Postgres(this);
     }
 
     private static Path programs() throws IOException {
         try (Stream<Path> versions = Files.isDirectory(DEBIAN) ? Files.list(DEBIAN) : Stream.empty()) {
-            Optional<Path> found = Stream.concat(
-                            versions.map(version -> version.resolve("bin")),
-                            Stream.of(System.getenv("PATH").split(":")).map(Path::of))
-                    .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
-                    .findFirst();
-            String advice = "PostgreSQL is not installed: apt-get install postgresql";
-            Assumptions.assumeTrue(found.isPresent() || System.getenv("RONDO_NEEDS_POSTGRES") != null, advice);
-            return found.orElseThrow(() -> new AssertionError(advice));
+            List<Path> places = versions.map(version -> version.resolve("bin")).toList();
+            return ServerHome.program("initdb", places, "postgresql", "RONDO_NEEDS_POSTGRES")
+                    .getParent();
         }
     }
 
-    /** The port lies below those that the system hands out, so it stays free while the server is down. */
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(ThreadLocalRandom.current().nextInt(12_000, 20_000))) {
-            return socket.getLocalPort();
-        } catch (BindException taken) {
-            return freePort();
-        }
-    }
-
-    /** PostgreSQL refuses to run as root. */
     private List<String> command(String program, String... arguments) {
-        List<String> words = new ArrayList<>(
-                ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
-        words.addAll(List.of(
-                programs.resolve(program).toString(),
-                "-D",
-                directory.resolve("data").toString()));
+        List<String> words = new ArrayList<>(List.of(
+                programs.resolve(program).toString(), "-D", home.file("data").toString()));
         words.addAll(List.of(arguments));
         return words;
     }
 
-    private Process spawn(List<String> words) throws IOException {
-        return new ProcessBuilder(words)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve("log").toFile()))
-                .start();
-    }
-
-    private void run(List<String> words) throws IOException {
-        if (spawn(words).onExit().join().exitValue() != 0) {
-            throw new AssertionError(Files.readString(directory.resolve("log")));
-        }
-    }
-
     public void start() throws IOException {
-        start(20);
+        start(settings);
     }
 
-    /**
-     * Tries again while processes of a killed server are left. Nothing is forced to disk, since a kill does not lose
-     * the system's cache.
-     */
     public void start(int preparedTransactions) throws IOException {
-        for (long end = System.nanoTime() + START.toNanos();
-                System.nanoTime() < end;
-                LockSupport.parkNanos(50_000_000)) {
-            if (server == null || !server.isAlive()) {
-                server = spawn(command(
-                        "postgres",
-                        "--port=" + port,
-                        "--listen_addresses=127.0.0.1",
-                        "--unix_socket_directories=",
-                        "--fsync=off",
-                        "--shared_buffers=8MB",
-                        "--max_prepared_transactions=" + preparedTransactions));
-            } else if (answers()) {
-                return;
-            }
-        }
-        throw new AssertionError(Files.readString(directory.resolve("log")));
+        start(List.of("max_prepared_transactions=" + preparedTransactions));
+    }
+
+    /** Nothing is forced to disk, since a kill does not lose the system's cache. */
+    private void start(List<String> changed) throws IOException {
+        List<String> words = command(
+                "postgres",
+                "--port=" + port(),
+                "--listen_addresses=127.0.0.1",
+                "--unix_socket_directories=",
+                "--fsync=off",
+                "--shared_buffers=8MB");
+        changed.forEach(setting -> words.add("--" + setting));
+        home.start(words, () -> answers(url()));
     }
 
     /** A refused login is an answer too. */
-    private boolean answers() {
+    static boolean answers(String url) {
         try {
-            connect().close();
+            DriverManager.getConnection(url).close();
             return true;
         } catch (SQLException e) {
             return e.getSQLState().startsWith("28");
         }
     }
 
+    /** Shuts the server down in order, which ends all sessions. */
+    public void stop() throws IOException {
+        home.run(command("pg_ctl", "stop", "-m", "fast"));
+        home.awaitEnd();
+    }
+
     /** Sends SIGKILL to all processes of the server. */
     public void kill() {
-        List<ProcessHandle> children = server.children().toList();
-        server.destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
-        server.onExit().join();
+        home.kill();
+    }
+
+    public int port() {
+        return home.port();
+    }
+
+    /** The URL of a superuser. */
+    public String adminUrl() {
+        return address() + "?sslmode=disable&user=admin&password=" + adminPassword;
+    }
+
+    /** The lines that {@code psql} prints, with tabs between the values. */
+    public List<String> client(String statements) throws IOException {
+        return Clients.lines(
+                statements,
+                programs.resolve("psql").toString(),
+                "-XqAt",
+                "--field-separator=\t",
+                "--pset=null=NULL",
+                "--set=ON_ERROR_STOP=1",
+                url().substring("jdbc:".length()) + "&client_encoding=UTF8");
     }
 
     /** The URL without user and password. */
     public String address() {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
+        return "jdbc:postgresql://127.0.0.1:" + port() + "/postgres";
     }
 
     public String url() {
@@ -168,29 +167,13 @@ public final class Postgres implements AutoCloseable {
         return url() + "&currentSchema=" + name;
     }
 
-    private Connection connect() throws SQLException {
-        return DriverManager.getConnection(url());
-    }
-
     /** Runs statements, and returns the first column of the first one's rows. */
     public static List<String> sql(String url, String statements) {
-        try (Connection connection = DriverManager.getConnection(url)) {
-            return sql(connection, statements);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        return Clients.sql(url, statements);
     }
 
     public static List<String> sql(Connection connection, String statements) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            List<String> values = new ArrayList<>();
-            if (statement.execute(statements)) {
-                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
-                    values.add(rows.getString(1));
-                }
-            }
-            return values;
-        }
+        return Clients.sql(connection, statements);
     }
 
     /** The server's prepared transactions, and the staging tables of the URL's schema. */
@@ -203,10 +186,9 @@ public final class Postgres implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        Runtime.getRuntime().removeShutdownHook(hook);
-        if (server.isAlive()) {
-            run(command("pg_ctl", "stop", "-m", "immediate"));
+        if (home.isRunning()) {
+            home.run(command("pg_ctl", "stop", "-m", "immediate"));
         }
-        Disk.deleteTree(directory);
+        home.close();
     }
 }

@@ -1,0 +1,2 @@
+/** MariaDB and PgBouncer for tests, which bring the drivers. */
+package io.rondo.testing.database;
