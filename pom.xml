@@ -44,9 +44,11 @@
     <module>clients/minicluster</module>
     <module>clients/cli</module>
     <module>integrations/jdbc</module>
+    <module>integrations/drivers</module>
     <module>integrations/s3</module>
     <module>integrations/iceberg</module>
     <module>examples/jobs</module>
+    <module>examples/load</module>
     <module>examples/benchmarks</module>
     <module>system-tests</module>
   </modules>
@@ -250,6 +252,16 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-iceberg</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-drivers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-examples-load</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Imported bills of materials; Netty's stands first, so that its version holds for gRPC, ZooKeeper and Hadoop. -->
@@ -866,6 +878,7 @@
       <id>thorough</id>
       <properties>
         <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
+        <rondo.test.seconds>2400</rondo.test.seconds>
         <rondo.seed/>
       </properties>
     </profile>
@@ -991,7 +1004,7 @@
         <rondo.seed/>
         <rondo.test.groups>process</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
-        <rondo.test.seconds>3600</rondo.test.seconds>
+        <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>
         <rondo.test.excludedGroups/>
       </properties>
@@ -1005,7 +1018,7 @@
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.jvm/>
-        <rondo.test.seconds>7200</rondo.test.seconds>
+        <rondo.test.seconds>10800</rondo.test.seconds>
         <rondo.test.method.timeout>100 m</rondo.test.method.timeout>
         <rondo.test.excludedGroups/>
       </properties>

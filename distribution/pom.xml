@@ -18,6 +18,8 @@
     <rondo.spark-jar>none</rondo.spark-jar>
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
+    <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
+    <rondo.groups-of-drivers>org.postgresql,org.xerial,org.checkerframework</rondo.groups-of-drivers>
   </properties>
   <dependencies>
     <dependency>
@@ -33,7 +35,7 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
-    <!-- What only these need goes to lib/hadoop and lib/s3, which are loaded when a job needs them. -->
+    <!-- What only these need goes to a directory of lib each, which is loaded when a job needs it. -->
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-dfs-hadoop</artifactId>
@@ -42,6 +44,21 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-s3</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-iceberg</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-drivers</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-examples-load</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -158,8 +175,8 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
-              <excludeGroupIds>${rondo.groups-of-s3}</excludeGroupIds>
-              <excludeArtifactIds>rondo-s3</excludeArtifactIds>
+              <excludeGroupIds>${rondo.groups-of-s3},${rondo.groups-of-iceberg},${rondo.groups-of-drivers}</excludeGroupIds>
+              <excludeArtifactIds>rondo-s3,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/hadoop</outputDirectory>
             </configuration>
           </execution>
@@ -172,8 +189,44 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeGroupIds>io.rondo,${rondo.groups-of-s3}</includeGroupIds>
-              <excludeArtifactIds>rondo-dfs-hadoop</excludeArtifactIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/s3</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>iceberg</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includeGroupIds>io.rondo,${rondo.groups-of-iceberg}</includeGroupIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-s3,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/iceberg</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>drivers</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includeGroupIds>${rondo.groups-of-drivers}</includeGroupIds>
+              <outputDirectory>${rondo.staged}/lib/drivers</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>load</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>rondo-examples-load</includeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/load</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -256,6 +309,9 @@
               <target>
                 <copy file="../dfs/hadoop/integration.properties" todir="${rondo.staged}/lib/hadoop"/>
                 <copy file="../integrations/s3/integration.properties" todir="${rondo.staged}/lib/s3"/>
+                <copy file="../integrations/iceberg/integration.properties" todir="${rondo.staged}/lib/iceberg"/>
+                <copy file="../integrations/drivers/integration.properties" todir="${rondo.staged}/lib/drivers"/>
+                <copy file="../examples/load/integration.properties" todir="${rondo.staged}/lib/load"/>
                 <copy todir="${rondo.staged}">
                   <fileset dir=".." includes="CONTRIBUTING.md docs/**"/>
                 </copy>

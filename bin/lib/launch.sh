@@ -342,7 +342,7 @@ run() { # main class, arguments
 prepare() {
   local modules=clients/cli,examples/jobs descriptor
   find_java
-  for descriptor in "$root"/{dfs,integrations}/*/integration.properties; do
+  for descriptor in "$root"/{dfs,integrations,examples}/*/integration.properties; do
     descriptor=${descriptor#"$root"/}
     if [ -f "$root/$descriptor" ]; then modules=$modules,${descriptor%/*}; fi
   done

@@ -13,7 +13,7 @@
 
   <artifactId>rondo-jdbc</artifactId>
   <name>rondo-jdbc</name>
-  <description>Tables of databases as sources and sinks. A job brings its own driver.</description>
+  <description>Tables of databases as sources and sinks.</description>
 
   <dependencies>
     <dependency>

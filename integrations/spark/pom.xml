@@ -41,7 +41,17 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-iceberg</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-examples-load</artifactId>
       <scope>runtime</scope>
     </dependency>
     <!-- Only what the compiler needs: Spark does not run with the parent's versions of its libraries. -->
@@ -102,6 +112,33 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- At the top of the jar they would hide the drivers that a user gives to Spark: see EngineLoader. -->
+            <id>drivers</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.xerial</groupId>
+                  <artifactId>sqlite-jdbc</artifactId>
+                </artifactItem>
+              </artifactItems>
+              <excludes>META-INF/MANIFEST.MF,META-INF/services/**,META-INF/versions/**</excludes>
+              <outputDirectory>${project.build.outputDirectory}/drivers</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -150,7 +187,7 @@
                   </excludes>
                 </filter>
               </filters>
-              <!-- Rondo's libraries load first. A program that uses the SDK in Spark's jars must not get half of ours. -->
+              <!-- Rondo's libraries load first. A program that uses the SDK or Iceberg in Spark's jars must not get half of ours. -->
               <relocations>
                 <relocation>
                   <pattern>software.amazon</pattern>
@@ -159,6 +196,26 @@
                 <relocation>
                   <pattern>org.apache.hc</pattern>
                   <shadedPattern>io.rondo.shaded.org.apache.hc</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.iceberg</pattern>
+                  <shadedPattern>io.rondo.shaded.org.apache.iceberg</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.roaringbitmap</pattern>
+                  <shadedPattern>io.rondo.shaded.org.roaringbitmap</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.github.benmanes.caffeine</pattern>
+                  <shadedPattern>io.rondo.shaded.com.github.benmanes.caffeine</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.airlift.compress</pattern>
+                  <shadedPattern>io.rondo.shaded.io.airlift.compress</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>iceberg-build</pattern>
+                  <shadedPattern>rondo-iceberg-build</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -26,6 +26,7 @@
       <includes>
         <include>bin/lib/*</include>
         <include>examples/jobs/src/main/**</include>
+        <include>examples/load/src/main/**</include>
         <include>examples/new-job/**</include>
         <include>LICENSE</include>
       </includes>

@@ -131,8 +131,9 @@ class ArchiveTest {
         output(person("RONDO_JAVA_OPTS+=' -Xlog:class+load:loaded' submit examples wordcount in plain"));
         String loaded = Files.readString(directory.resolve("home/loaded"));
         assertTrue(loaded.contains("io.rondo.examples.WordCount"));
-        assertFalse(loaded.contains("/lib/hadoop/"));
-        assertFalse(loaded.contains("/lib/s3/"));
+        for (String integration : List.of("hadoop", "s3", "iceberg", "drivers", "load")) {
+            assertFalse(loaded.contains("/lib/" + integration + "/"), integration);
+        }
     }
 
     @Test
@@ -292,12 +293,17 @@ class ArchiveTest {
         assertEquals(List.of(), missing("clients/cli", "engine"));
         assertEquals(List.of(), missing("dfs/hadoop", "engine", "hadoop"));
         assertEquals(List.of(), missing("integrations/s3", "engine", "s3"));
+        assertEquals(List.of(), missing("integrations/iceberg", "engine", "iceberg", "s3"));
+        assertEquals(List.of(), missing("integrations/drivers", "drivers"));
     }
 
     @Test
     void anIntegrationHasNoLibraryOfAnother() throws IOException {
         assertEquals(List.of(), surplus("dfs/hadoop", "hadoop"));
         assertEquals(List.of(), surplus("integrations/s3", "s3"));
+        assertEquals(List.of(), surplus("integrations/iceberg", "iceberg"));
+        assertEquals(List.of(), surplus("integrations/drivers", "drivers"));
+        assertEquals(List.of(), surplus("examples/load", "load"));
     }
 
     private static List<String> surplus(String module, String integration) throws IOException {

@@ -59,7 +59,7 @@ class ArchitectureTest {
             new Layer("clients/web", "io.rondo.web.."),
             new Layer("clients/minicluster", "io.rondo.minicluster.."),
             new Layer("clients/cli", "io.rondo.cli.."),
-            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3.."),
+            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3..", "io.rondo.iceberg.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
     /** The packages in which each third-party library may be used. */
@@ -105,6 +105,7 @@ class ArchitectureTest {
                     "Amazon's SDK and its HTTP client",
                     List.of("software.amazon..", "org.apache.hc.."),
                     "io.rondo.s3.."),
+            new Confinement("Iceberg", List.of("org.apache.iceberg..", "org.roaringbitmap.."), "io.rondo.iceberg.."),
             new Confinement("gRPC", List.of("io.grpc.."), "io.rondo.base.rpc.."),
             new Confinement(
                     "Netty",
@@ -227,6 +228,8 @@ class ArchitectureTest {
                         "io.rondo.api..",
                         "io.rondo.client",
                         "io.rondo.formats..",
+                        "io.rondo.jdbc",
+                        "io.rondo.iceberg",
                         "io.rondo.examples..",
                         "io.trino.tpch"));
     }

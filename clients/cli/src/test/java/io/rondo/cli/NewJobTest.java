@@ -120,7 +120,7 @@ class NewJobTest {
         String seen = Files.readString(project.resolve("seen"));
         List<Path> jars = Stream.of(seen.split(":")).sorted().map(Path::of).toList();
         assertEquals(
-                List.of("rondo-api", "rondo-client", "rondo-formats", "rondo-jdbc"),
+                List.of("rondo-api", "rondo-client", "rondo-formats", "rondo-iceberg", "rondo-jdbc"),
                 jars.stream()
                         .map(jar -> jar.getFileName().toString().replaceFirst("-[0-9].*", ""))
                         .toList());

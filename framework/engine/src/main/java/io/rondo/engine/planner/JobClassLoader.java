@@ -25,6 +25,7 @@ public final class JobClassLoader extends AdaptingClassLoader {
             RUNTIME,
             "io.rondo.client.",
             "io.rondo.formats.",
+            "io.rondo.iceberg.",
             "io.rondo.jdbc.",
             "io.rondo.kryo.",
             "com.esotericsoftware.");

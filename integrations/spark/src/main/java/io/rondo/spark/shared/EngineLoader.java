@@ -1,5 +1,6 @@
 package io.rondo.spark.shared;
 
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 
@@ -12,14 +13,20 @@ final class EngineLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
-    static final EngineLoader INSTANCE = new EngineLoader();
+    static final EngineLoader INSTANCE = new EngineLoader(
+            EngineLoader.class.getProtectionDomain().getCodeSource().getLocation());
 
-    private EngineLoader() {
-        super(
-                new URL[] {
-                    EngineLoader.class.getProtectionDomain().getCodeSource().getLocation()
-                },
-                EngineLoader.class.getClassLoader());
+    private EngineLoader(URL jar) {
+        super(new URL[] {jar}, withDrivers(jar, EngineLoader.class.getClassLoader()));
+    }
+
+    /** The JDBC drivers in this jar come last, so that they replace none that a user has given to Spark. */
+    private static ClassLoader withDrivers(URL jar, ClassLoader spark) {
+        try {
+            return new URLClassLoader(new URL[] {new URL("jar:" + jar + "!/drivers/")}, spark);
+        } catch (MalformedURLException e) {
+            throw new IllegalStateException("Rondo's jar has no valid address: " + jar, e);
+        }
     }
 
     @Override
