@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param reduceTasks of all other stages together
  * @param stages each after those that it reads or awaits
  * @param submitterSerial the serial number of the submitter's certificate, which the master fills in; empty without one
+ * @param features what the job uses that not every release understands
  */
 public record JobSubmission(
         String submission,
@@ -35,11 +36,42 @@ public record JobSubmission(
         List<OutputTarget> outputs,
         Map<String, String> settings,
         List<StageSpec> stages,
-        String submitterSerial) {
+        String submitterSerial,
+        List<JobFeature> features) {
     /** Submissions of earlier versions name no stages. */
     public JobSubmission {
         stages = stages.isEmpty() ? StageSpec.mapReduce(mapTasks, reduceTasks) : stages;
         submitterSerial = Objects.requireNonNullElse(submitterSerial, "");
+    }
+
+    /** A job that every release understands. */
+    public JobSubmission(
+            String submission,
+            String name,
+            String user,
+            ProgramCode code,
+            String fingerprint,
+            String jobFile,
+            int mapTasks,
+            int reduceTasks,
+            List<OutputTarget> outputs,
+            Map<String, String> settings,
+            List<StageSpec> stages,
+            String submitterSerial) {
+        this(
+                submission,
+                name,
+                user,
+                code,
+                fingerprint,
+                jobFile,
+                mapTasks,
+                reduceTasks,
+                outputs,
+                settings,
+                stages,
+                submitterSerial,
+                List.of());
     }
 
     /** A job as a client makes it. */
@@ -97,7 +129,11 @@ public record JobSubmission(
 
     /** The same submission in the name of a person, who has shown the certificate with this serial number. */
     public JobSubmission by(String person, String serial) {
-        return with(person, serial, stages);
+        return with(person, serial, stages, features);
+    }
+
+    public JobSubmission using(List<JobFeature> used) {
+        return with(user, submitterSerial, stages, used);
     }
 
     /** The same submission with as much of its stages' descriptions as fits, so that they never get a job refused. */
@@ -113,10 +149,11 @@ public record JobSubmission(
         return with(
                 user,
                 submitterSerial,
-                stages.stream().map(stage -> stage.withSteps(max)).toList());
+                stages.stream().map(stage -> stage.withSteps(max)).toList(),
+                features);
     }
 
-    private JobSubmission with(String person, String serial, List<StageSpec> specs) {
+    private JobSubmission with(String person, String serial, List<StageSpec> specs, List<JobFeature> used) {
         return new JobSubmission(
                 submission,
                 name,
@@ -129,7 +166,8 @@ public record JobSubmission(
                 outputs,
                 settings,
                 specs,
-                serial);
+                serial,
+                used);
     }
 
     /** The name by which sinks know the job of this submission, as {@link io.rondo.api.io.Attempt#job}. */

@@ -97,6 +97,7 @@ public final class JobPreparation {
                         job.outputs().stream().map(JobPreparation::target).toList(),
                         job.settings(),
                         new StageNumbers(job.graph()).specs())
+                .using(JobFeatures.of(job))
                 .fitted();
     }
 

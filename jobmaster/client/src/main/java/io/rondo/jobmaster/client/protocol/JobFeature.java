@@ -1,0 +1,13 @@
+package io.rondo.jobmaster.client.protocol;
+
+import io.rondo.base.wire.Since;
+
+/**
+ * Something in a job that an earlier release would misread. A submission that names one has its feature level: no
+ * master accepts it before that level is finalised, and no worker without the level gets to read it. Add new ones last.
+ */
+public enum JobFeature {
+    /** An input or an output is in a bucket. */
+    @Since(4)
+    BUCKETS
+}

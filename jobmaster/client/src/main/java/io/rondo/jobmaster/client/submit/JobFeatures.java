@@ -1,0 +1,32 @@
+package io.rondo.jobmaster.client.submit;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.engine.planner.JobPlanner.PlannedJob;
+import io.rondo.engine.planner.PlannedOutput;
+import io.rondo.jobmaster.client.protocol.JobFeature;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the features that a planned job uses. */
+final class JobFeatures {
+    private JobFeatures() {}
+
+    static List<JobFeature> of(PlannedJob job) {
+        return Arrays.stream(JobFeature.values())
+                .filter(feature -> uses(job, feature))
+                .toList();
+    }
+
+    private static boolean uses(PlannedJob job, JobFeature feature) {
+        return switch (feature) {
+            case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
+        };
+    }
+
+    private static Stream<String> uris(PlannedJob job) {
+        return Stream.concat(
+                job.outputs().stream().filter(output -> !output.isSink()).map(PlannedOutput::place),
+                job.splits().stream().flatMap(split -> split.slices().stream()).map(FileSlice::uri));
+    }
+}
