@@ -99,8 +99,20 @@ public final class JobClassLoader extends AdaptingClassLoader {
             try {
                 return findClass(name);
             } catch (ClassNotFoundException notInTheJars) {
-                return super.loadClass(name, false); // the engine may have it
+                Class<?> supplied = super.loadClass(name, false); // the engine may have it
+                if (name.startsWith("org.apache.avro.")) {
+                    trustOwnClasses(supplied.getClassLoader());
+                }
+                return supplied;
             }
+        }
+    }
+
+    private static void trustOwnClasses(ClassLoader ofAvro) {
+        try {
+            Class.forName("io.rondo.formats.avro.TrustedClasses", true, ofAvro);
+        } catch (ClassNotFoundException | NoClassDefFoundError anotherAvro) {
+            // That of an application or of Spark is theirs to configure.
         }
     }
 

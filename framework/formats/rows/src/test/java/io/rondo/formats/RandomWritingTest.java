@@ -40,6 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.apache.avro.file.DataFileStream;
+import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.parquet.example.data.Group;
@@ -200,7 +201,8 @@ class RandomWritingTest {
     }
 
     private static void checkAvro(RandomRows rows, Random random) throws IOException {
-        var reader = new GenericDatumReader<Object>() {
+        // Avro's fast reader does not call newMap, and so loses the order of entries.
+        var reader = new GenericDatumReader<Object>(null, null, new GenericData().setFastReaderEnabled(false)) {
             @Override
             protected Object newMap(Object old, int size) {
                 return new LinkedHashMap<>();
