@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,7 +38,8 @@ public final class Attempts implements AutoCloseable {
             Assignment assignment, CodeSource source, RunningAttempt attempt, Duration limit, Supplier<String> log) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try {
+        JobStorages.Use storages = JobStorages.use(uri -> environment.storages().of(uri));
+        try (storages) {
             attempt.begin(thread::interrupt);
             timeouts.enter(attempt, limit, log);
             return assignment instanceof Assignment.RunOutput step && environment instanceof AttemptEnvironment ofWorker

@@ -6,6 +6,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.Participant;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
@@ -172,7 +173,8 @@ final class RunOutputs {
 
     private String call(LongFunction<String> step) {
         for (int tries = 1; ; tries++) {
-            try {
+            JobStorages.Use storages = sites.useStorages();
+            try (storages) {
                 return program.orElseThrow().call(() -> step.apply(++call));
             } catch (ConnectorFailure e) {
                 if (!e.isTransient() || tries == SINK_TRIES) {

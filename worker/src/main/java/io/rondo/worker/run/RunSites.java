@@ -9,6 +9,7 @@ import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage;
 import io.rondo.worker.commit.DirectoryOutput;
@@ -70,6 +71,11 @@ public final class RunSites {
         OutputStorage storage = storage(beside);
         return DirectoryPlace.makeBeside(
                 new ForeignOutput(storage, new OutputTarget("", beside, false), NOBODY), storage, clock);
+    }
+
+    /** For the committers of sinks. */
+    JobStorages.Use useStorages() {
+        return JobStorages.use(storages);
     }
 
     boolean isInBucket(String uri) {

@@ -2,19 +2,20 @@ package io.rondo.dfs.storage;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.plan.storage.Storage;
+import io.rondo.plan.storage.WritableStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The store as a job's input, scheme {@code rondo}. Files are identified by {@link FileIdentity}. */
-public final class RondoStorage implements Storage {
+/** The store as a job's input and for the files of sinks, scheme {@code rondo}. Files are identified by {@link FileIdentity}. */
+public final class RondoStorage implements WritableStorage {
     private final FileStore store;
 
     public RondoStorage(FileStore store) {
@@ -75,6 +76,27 @@ public final class RondoStorage implements Storage {
                 ? store.open(path, identity.chunks().get())
                 : store.open(path, identity.inode(), identity.generation());
         return new Content(input, path, identity);
+    }
+
+    @Override
+    public OutputFile create(String uri) {
+        FileStore.StoreOutput output = store.create(StoreUri.path(uri), false);
+        return new OutputFile() {
+            @Override
+            public void write(byte[] source, int offset, int length) throws IOException {
+                output.write(source, offset, length);
+            }
+
+            @Override
+            public void close() throws IOException {
+                output.close();
+            }
+        };
+    }
+
+    @Override
+    public void deleteTree(String uri) {
+        store.delete(StoreUri.path(uri), true);
     }
 
     /** A file's content. If chunks are lost because the file was replaced, the error says so. */

@@ -26,6 +26,7 @@ import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.stage.TaskNames;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.Pipeline;
 import io.rondo.plan.task.StrictEmitter;
@@ -68,7 +69,9 @@ final class LocalRun {
 
     /** @throws Exception unchanged from the user's code */
     LocalEngine.Outcome run() throws Exception {
-        try (DirectCommit sinks = new DirectCommit(planned.plan(), results.job())) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files;
+                DirectCommit sinks = new DirectCommit(planned.plan(), results.job())) {
             sinks.reserve();
             runTasks();
             sinks.prepare(receipts);

@@ -16,6 +16,7 @@ import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.SourceSplits;
 import io.rondo.plan.stage.JobLimits;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ public final class InputSplitter {
     }
 
     private List<InputSplit> fromSource(int input, Source<?, ?, ?> source) {
-        try {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
             return SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit);
         } catch (ConnectorFailure e) {
             throw new RondoException(ErrorKind.USER, "input-unreadable", "Cannot read " + e.getMessage(), e);

@@ -19,6 +19,7 @@ import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,7 +155,8 @@ public final class JobPlanner {
     private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
         KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
-        try {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
             return StageGraph.of(plan, sampler.withRanges(plan, sizes));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);

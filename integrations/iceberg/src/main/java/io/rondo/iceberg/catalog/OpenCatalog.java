@@ -1,0 +1,177 @@
+package io.rondo.iceberg.catalog;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.plan.storage.JobStorages;
+import java.io.Closeable;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.exceptions.BadRequestException;
+import org.apache.iceberg.exceptions.ForbiddenException;
+import org.apache.iceberg.exceptions.NoSuchNamespaceException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.NoSuchWarehouseException;
+import org.apache.iceberg.exceptions.NotAuthorizedException;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.jdbc.JdbcCatalog;
+import org.apache.iceberg.rest.RESTCatalog;
+
+/**
+ * A connection to a catalog, whose tables reach their files by a {@link StorageIo} with the rights of the job that this
+ * thread works for. Its tables must not be used after it is closed. For one thread.
+ */
+public final class OpenCatalog implements Closeable {
+    private static final int MAX_CAUSES = 20;
+    private static final int MAX_MESSAGE = 500;
+
+    /** The classes of SQL states that say that login, database or rights are wrong. */
+    private static final List<String> LASTING_STATES = List.of("28", "3D", "42");
+
+    private final CatalogAddress address;
+    private final Map<String, String> properties;
+    private Catalog catalog;
+    private JobConnections connections;
+
+    private OpenCatalog(CatalogAddress address) throws Exception {
+        this.address = address;
+        this.properties = address.fetchProperties();
+    }
+
+    /** Changes nothing. Throws as {@link #worded}. */
+    public static OpenCatalog toRead(CatalogAddress address) throws Exception {
+        return new OpenCatalog(address).connect(false);
+    }
+
+    /** Creates the tables of a JDBC catalog in a database that lacks them. Throws as {@link #worded}. */
+    public static OpenCatalog toWrite(CatalogAddress address) throws Exception {
+        return new OpenCatalog(address).connect(true);
+    }
+
+    private OpenCatalog connect(boolean writing) throws Exception {
+        try {
+            if (address.isJdbc()) {
+                connectToDatabase(writing);
+            } else {
+                connectToServer();
+            }
+            return this;
+        } catch (RuntimeException | SQLException e) {
+            close();
+            throw worded(e);
+        }
+    }
+
+    private void connectToDatabase(boolean writing) throws SQLException, InterruptedException {
+        connections = new JobConnections(address.uri(), properties);
+        if (!writing && !connections.holdsCatalogs()) {
+            throw new IllegalPlan("The database holds no Iceberg catalog, and so no table. Check its URL.");
+        }
+        properties.compute("warehouse", (key, path) -> Locations.absolute(path));
+        StorageIo files = new StorageIo(JobStorages.current());
+        files.initialize(properties);
+        catalog = new JdbcCatalog(ignored -> files, ignored -> connections, writing);
+        catalog.initialize(address.name(), properties);
+    }
+
+    private void connectToServer() {
+        properties.put("io-impl", StorageIo.class.getName());
+        properties.putIfAbsent("header.X-Iceberg-Access-Delegation", "vended-credentials");
+        // Both would start threads that outlive the job.
+        properties.putIfAbsent("rest-metrics-reporting-enabled", "false");
+        properties.putIfAbsent("token-refresh-enabled", "false");
+        properties.putIfAbsent("rest.client.connection-timeout-ms", "20000");
+        properties.putIfAbsent("rest.client.socket-timeout-ms", "120000");
+        catalog = new RESTCatalog();
+        catalog.initialize(address.name(), properties);
+    }
+
+    public Catalog catalog() {
+        return catalog;
+    }
+
+    public SupportsNamespaces namespaces() {
+        return (SupportsNamespaces) catalog;
+    }
+
+    /** Loads the table as it is now. Throws {@link IllegalPlan} if there is none, and otherwise as {@link #worded}. */
+    public Table load(TableAddress table) throws Exception {
+        try {
+            try {
+                return catalog.loadTable(table.identifier());
+            } catch (NoSuchTableException | NoSuchNamespaceException e) {
+                throw new IllegalPlan(whyMissing(table));
+            }
+        } catch (RuntimeException | SQLException e) {
+            throw worded(e);
+        }
+    }
+
+    private String whyMissing(TableAddress table) throws SQLException, InterruptedException {
+        List<String> others = connections == null ? List.of() : connections.catalogsWith(table.identifier());
+        if (!others.isEmpty() && !others.contains(address.name())) {
+            return "The catalog named " + address.name() + " has no such table, but " + String.join(" and ", others)
+                    + " in the same database has. Give the catalog's name: .name(\"" + others.get(0) + "\").";
+        }
+        return namespaces().namespaceExists(table.identifier().namespace())
+                ? "There is no such table. Check its name."
+                : "There is no namespace " + table.identifier().namespace() + ". Check the table's name.";
+    }
+
+    /**
+     * What to throw for a failure of the catalog or of a table's files: an {@link IllegalPlan} if trying again cannot
+     * help, and otherwise an {@link IOException}. Neither has secrets, nor a cause, which might.
+     */
+    public Exception worded(Exception failure) {
+        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        for (Throwable cause : causes) {
+            if (cause instanceof IllegalPlan refusal) {
+                return refusal;
+            } else if (cause instanceof RondoException e) {
+                return e.kind() == ErrorKind.USER ? new IllegalPlan(e.getMessage()) : new IOException(e.getMessage());
+            } else if (cause instanceof NotAuthorizedException || cause instanceof ForbiddenException) {
+                return new IllegalPlan("The catalog denies access (" + said(cause)
+                        + "). Check the secret token or credential, and its rights.");
+            } else if (cause instanceof BadRequestException
+                    || cause instanceof NoSuchWarehouseException
+                    || cause instanceof SQLException e && isLasting(e)) {
+                return new IllegalPlan("The catalog refuses the request: " + said(cause));
+            } else if (cause instanceof NotFoundException) {
+                return new IOException(said(cause));
+            }
+        }
+        Throwable reason = causes.stream()
+                .filter(cause -> cause instanceof SQLException)
+                .findFirst()
+                .orElse(causes.get(causes.size() - 1));
+        return new IOException("The catalog or a file of the table cannot be reached or used: " + said(reason));
+    }
+
+    private static boolean isLasting(SQLException e) {
+        return e.getSQLState() != null && LASTING_STATES.stream().anyMatch(e.getSQLState()::startsWith);
+    }
+
+    private String said(Throwable cause) {
+        String text = address.hiddenIn(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), properties);
+        return text.length() > MAX_MESSAGE ? text.substring(0, MAX_MESSAGE) + "…" : text;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (catalog instanceof Closeable open) {
+            open.close();
+        }
+        if (connections != null && !connections.isClosed()) {
+            connections.close();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.rondo.iceberg;
+
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.iceberg.catalog.CatalogAddress;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.plan.storage.JobStorages;
+import io.rondo.plan.storage.Storage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A catalog that programs reach by two arguments, and tests with Iceberg's library.
+ *
+ * @param uri of JDBC or of a REST server
+ */
+public record TestCatalog(String uri, String warehouse) {
+    public static TestCatalog sqlite(Path directory) {
+        return new TestCatalog(
+                "jdbc:sqlite:" + directory.resolve("catalog.db") + "?synchronous=off",
+                directory.resolve("warehouse").toString());
+    }
+
+    public List<String> arguments() {
+        return List.of(uri, warehouse);
+    }
+
+    public Iceberg iceberg() {
+        return uri.startsWith("jdbc:") ? Iceberg.jdbc(uri, warehouse) : Iceberg.rest(uri);
+    }
+
+    /** For tables in local files. */
+    public OpenCatalog open() throws Exception {
+        return open(location -> new LocalStorage());
+    }
+
+    /** This thread has the storages from now on, as a REST catalog asks for them with each table. */
+    public OpenCatalog open(Function<String, Storage> storages) throws Exception {
+        JobStorages.use(storages);
+        return OpenCatalog.toWrite(
+                uri.startsWith("jdbc:") ? CatalogAddress.jdbc(uri, warehouse) : CatalogAddress.rest(uri));
+    }
+}
