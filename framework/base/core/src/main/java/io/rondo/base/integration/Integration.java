@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  *
  * @param schemes of the URIs that it has storages for
  * @param packages those that jobs and other integrations may use, with all below them
+ * @param services the interfaces for which a {@code ServiceLoader} of a job finds its providers, after the job's own
  */
-record Integration(Path directory, List<String> schemes, List<String> packages) {
+record Integration(Path directory, List<String> schemes, List<String> packages, List<String> services) {
     static final String DESCRIPTOR = "integration.properties";
 
     static Integration read(Path directory) {
@@ -25,7 +26,8 @@ record Integration(Path directory, List<String> schemes, List<String> packages) 
         } catch (IOException e) {
             throw unreadable(directory, e);
         }
-        return new Integration(directory, words(properties, "schemes"), words(properties, "packages"));
+        return new Integration(
+                directory, words(properties, "schemes"), words(properties, "packages"), words(properties, "services"));
     }
 
     private static List<String> words(Properties properties, String key) {

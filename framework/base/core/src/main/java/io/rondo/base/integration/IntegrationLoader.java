@@ -1,9 +1,11 @@
 package io.rondo.base.integration;
 
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Enumeration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +18,8 @@ final class IntegrationLoader extends URLClassLoader {
     static {
         registerAsParallelCapable();
     }
+
+    private static final String SERVICES = "META-INF/services/";
 
     private final List<Integration> available;
     private final Set<Path> added = new HashSet<>();
@@ -48,5 +52,17 @@ final class IntegrationLoader extends URLClassLoader {
             }
         }
         return super.findClass(name);
+    }
+
+    @Override
+    public Enumeration<URL> findResources(String name) throws IOException {
+        if (name.startsWith(SERVICES)) {
+            for (Integration integration : available) {
+                if (integration.services().contains(name.substring(SERVICES.length()))) {
+                    add(integration);
+                }
+            }
+        }
+        return super.findResources(name);
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The integrations of an installation or a clone: the directories beside {@code engine} that have a file
- * {@code integration.properties}. It lists the {@code schemes} and {@code packages} for which their jars are loaded, and
- * no jar is opened before one of those is asked for. Thread-safe.
+ * {@code integration.properties}. It lists the {@code schemes}, {@code packages} and {@code services} for which their
+ * jars are loaded, and no jar is opened before one of those is asked for. Thread-safe.
  *
  * <p>Each process finds the directories from the place of this class's jar, so none has to be told. An application
  * that has Rondo's jars elsewhere has no such directories, and puts what it needs on its class path.

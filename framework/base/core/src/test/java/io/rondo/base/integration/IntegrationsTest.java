@@ -13,6 +13,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +46,9 @@ class IntegrationsTest {
         String classes = directory.resolve("classes").toString();
         run("javac", "-proc:none", "-cp", classes, "-d", classes, bucket.toString(), table.toString());
         write("classes/META-INF/services/" + Callable.class.getName(), "bucket.Bucket");
-        write("my lib/bucket/integration.properties", "schemes = b, bs\npackages = bucket");
+        write(
+                "my lib/bucket/integration.properties",
+                "schemes = b, bs\npackages = bucket\nservices = " + Callable.class.getName());
         write("my lib/table/integration.properties", "packages = table");
         write("my lib/other/other.jar", "in a directory that is no integration");
         run("jar", "cf", lib + "/bucket/bucket.jar", "-C", classes, "bucket", "-C", classes, "META-INF");
@@ -75,6 +78,16 @@ class IntegrationsTest {
     void aSchemeLoadsItsIntegrationAlone() {
         assertEquals(1, integrations.providers(Callable.class, "bs").size());
         assertNotNull(parentOfJobs.getResource("bucket/Bucket.class"));
+        assertNull(parentOfJobs.getResource("table/Table.class"));
+    }
+
+    @Test
+    void onlyAListedServiceLoadsItsIntegration() {
+        assertEquals(
+                0, ServiceLoader.load(Runnable.class, parentOfJobs).stream().count());
+        assertNull(parentOfJobs.getResource("bucket/Bucket.class"));
+        assertEquals(
+                1, ServiceLoader.load(Callable.class, parentOfJobs).stream().count());
         assertNull(parentOfJobs.getResource("table/Table.class"));
     }
 
