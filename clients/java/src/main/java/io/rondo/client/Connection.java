@@ -6,8 +6,10 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
+import io.rondo.engine.connector.HeldResources;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,9 +22,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** What all jobs of one client share: the engine, the threads that follow jobs, and temporary files. */
 final class Connection implements AutoCloseable {
+    private static final long WATCH_MILLIS = 1_000;
+
     private final Engine engine;
     private final JobJars jars;
     private final ProgressListeners listeners;
@@ -31,6 +37,7 @@ final class Connection implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("client"));
 
     private final Set<TemporaryOutputs> temporary = ConcurrentHashMap.newKeySet();
+    private final Map<String, HeldResources> held = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     Connection(Engine engine) {
@@ -115,7 +122,59 @@ final class Connection implements AutoCloseable {
                 plain.splitBytes(),
                 plain.reducers(),
                 plain.user());
-        return new SubmittedJob(this, start(engine.prepare(request)));
+        HeldResources resources = new HeldResources();
+        try {
+            String job = start(resources.collect(() -> engine.prepare(request)));
+            if (!resources.isEmpty()) {
+                holdUntilEnd(job, resources);
+            }
+            return new SubmittedJob(this, job);
+        } catch (RuntimeException | Error e) {
+            resources.close();
+            throw e;
+        }
+    }
+
+    /** The job is followed here, since its submitter need not wait for it. */
+    private synchronized void holdUntilEnd(String job, HeldResources resources) {
+        if (closed) {
+            resources.close();
+            return;
+        }
+        held.put(job, resources);
+        threads.execute(() -> {
+            try {
+                awaitEnd(job);
+            } finally {
+                release(job);
+            }
+        });
+    }
+
+    private void awaitEnd(String job) {
+        for (long known = -1; !closed && held.containsKey(job); ) {
+            try {
+                JobStatus status = engine.watch(job, known, WATCH_MILLIS);
+                if (status.state().isFinal()) {
+                    return;
+                }
+                known = status.version();
+            } catch (RondoException e) {
+                if (e.kind() != ErrorKind.RETRYABLE) {
+                    return;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_MILLIS));
+            }
+        }
+    }
+
+    /** Closes what the sources of a job have held open. It is closed on return, even if another thread was first. */
+    void release(String job) {
+        HeldResources resources = held.get(job);
+        if (resources != null) {
+            resources.close();
+            held.remove(job);
+        }
     }
 
     /** An interrupt is kept for later: the engine may have the job by then, and nobody would know its id. */
@@ -141,6 +200,7 @@ final class Connection implements AutoCloseable {
             }
             closed = true;
         }
+        held.keySet().forEach(this::release);
         threads.shutdownNow();
         listeners.close();
         despiteInterrupt(() -> {

@@ -39,6 +39,7 @@ record SubmittedJob(Connection connection, String id) implements Job {
         if (!status.state().isFinal()) {
             throw timedOut(millis);
         }
+        connection.release(id);
         if (status.state() != JobState.SUCCEEDED) {
             throw JobFailed.of(status);
         }

@@ -1,15 +1,18 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.connector.Connectors;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 
@@ -20,21 +23,62 @@ import javax.sql.XADataSource;
  * @param password gives null if it is the URL's, or there is none
  * @param snapshot the id of the snapshot that is read, if there is one
  */
-record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot) {
+record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot, Limits limits) {
     private static final String XA_SOURCE = "org.postgresql.xa.PGXADataSource";
+
+    /** @param patience how long an {@link Outage} may last */
+    record Limits(int connections, Duration patience) {
+        static final Limits DEFAULT = new Limits(Integer.MAX_VALUE, Duration.ofMinutes(10));
+
+        boolean limitsConnections() {
+            return connections != Integer.MAX_VALUE;
+        }
+    }
 
     Dialect dialect() {
         return url.dialect();
     }
 
+    /**
+     * Connects outside the limit of connections, and waits only for a server that says it is busy: one that does not
+     * answer cannot be told from a wrong URL. Tasks use a {@link Link} instead.
+     */
     Session connect() throws Exception {
+        return patiently(Outage::isBusy, this::connectOnce);
+    }
+
+    /** Repeats a call while it fails in the given way. */
+    <T> T patiently(Predicate<SQLException> passing, Callable<T> call) throws Exception {
+        for (Outage outage = new Outage(this); ; ) {
+            try {
+                return call.call();
+            } catch (SQLException e) {
+                if (!passing.test(e)) {
+                    throw e;
+                }
+                outage.endure(e);
+            }
+        }
+    }
+
+    Session connectOnce() throws Exception {
+        return connectOnce(Map.of());
+    }
+
+    /** @param more properties for the driver; those of the URL win */
+    Session connectOnce(Map<String, String> more) throws Exception {
         Properties properties = new Properties();
+        properties.putAll(more);
         passwords().forEach(properties::setProperty);
         if (url.isPostgres()) {
             properties.put("reWriteBatchedInserts", "true");
+            properties.put("prepareThreshold", "0"); // a named statement would stay on a pooled connection
         }
+        Driver driver = driver();
         try {
-            return new Session(driver().connect(url.forDriver(), properties), dialect());
+            Session session =
+                    new Session(Connectors.waiting(() -> driver.connect(url.forDriver(), properties)), dialect());
+            return session.handTo(session::begin);
         } catch (SQLException e) {
             throw withoutUrl(e);
         }
@@ -60,6 +104,10 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
     }
 
     XAConnection connectXa() throws Exception {
+        return patiently(Outage::isBusy, this::connectXaOnce);
+    }
+
+    private XAConnection connectXaOnce() throws Exception {
         Class<?> type = Class.forName(XA_SOURCE, true, driver().getClass().getClassLoader());
         XADataSource source = (XADataSource) type.getConstructor().newInstance();
         type.getMethod("setUrl", String.class).invoke(source, url.forDriver());
@@ -88,6 +136,10 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
 
     /** Leaves out the causes, which may quote the URL too. */
     private SQLException withoutUrl(SQLException e) {
-        return Session.unlessLasting(new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState()));
+        SQLException hidden = new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState(), e.getErrorCode());
+        if (Outage.isRefusedLogin(hidden)) {
+            throw new IllegalPlan(hidden.getMessage(), hidden);
+        }
+        return Session.unlessLasting(hidden);
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ public final class Jdbc {
      * @throws IllegalPlan if it is none
      */
     public static Jdbc database(String url) {
-        return new Jdbc(new Database(new JdbcUrl(url), () -> null, Optional.empty()));
+        return new Jdbc(new Database(new JdbcUrl(url), () -> null, Optional.empty(), Database.Limits.DEFAULT));
     }
 
     /**
@@ -41,7 +42,7 @@ public final class Jdbc {
      * arguments.
      */
     public Jdbc password(Callable<String> password) {
-        return new Jdbc(new Database(database.url(), password, database.snapshot()));
+        return new Jdbc(new Database(database.url(), password, database.snapshot(), database.limits()));
     }
 
     /**
@@ -56,7 +57,37 @@ public final class Jdbc {
             throw new IllegalPlan(id + " is no snapshot of " + database.url()
                     + ". Give what SELECT pg_export_snapshot() returns in PostgreSQL.");
         }
-        return new Jdbc(new Database(database.url(), database.password(), Optional.of(id)));
+        return new Jdbc(new Database(database.url(), database.password(), Optional.of(id), database.limits()));
+    }
+
+    /**
+     * The same database, to which a job has at most so many connections at once, over all its tasks and tables. Tasks
+     * wait for their turn. In PostgreSQL and MariaDB, all jobs of one user that have a limit share it.
+     *
+     * @throws IllegalPlan if it is less than 1
+     */
+    public Jdbc maxConnections(int connections) {
+        if (connections < 1) {
+            throw new IllegalPlan("maxConnections must be at least 1, not " + connections + ".");
+        }
+        return with(new Database.Limits(connections, database.limits().patience()));
+    }
+
+    /**
+     * The same database, for which an attempt waits so long while it is full, restarting or out of reach; the default is
+     * ten minutes. The wait does not count toward {@code rondo.task-timeout}.
+     *
+     * @throws IllegalPlan if it is negative
+     */
+    public Jdbc retryFor(Duration patience) {
+        if (patience.isNegative()) {
+            throw new IllegalPlan("retryFor must not be negative, and is " + patience + ".");
+        }
+        return with(new Database.Limits(database.limits().connections(), patience));
+    }
+
+    private Jdbc with(Database.Limits limits) {
+        return new Jdbc(new Database(database.url(), database.password(), database.snapshot(), limits));
     }
 
     /**

@@ -31,7 +31,7 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         // The exception of a batch quotes all of its rows.
         SQLException first =
                 e instanceof BatchUpdateException && e.getNextException() != null ? e.getNextException() : e;
-        if (LASTING.matcher(String.valueOf(first.getSQLState())).matches()) {
+        if (LASTING.matcher(String.valueOf(first.getSQLState())).matches() && !Outage.passes(first)) {
             throw new IllegalPlan(first.getMessage(), first);
         }
         return first;
@@ -82,6 +82,38 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
                 + " WHERE current_setting('synchronous_commit') = 'off'");
     }
 
+    /**
+     * Sets MariaDB's session to UTC, and lets a task take an hour over the rows that it has fetched. MariaDB has no
+     * settings for one transaction, so {@link #close} puts them back.
+     */
+    Session begin() throws SQLException {
+        if (dialect == Dialect.MARIADB) {
+            execute("SET time_zone = '+00:00', net_write_timeout = 3600");
+        }
+        return this;
+    }
+
+    /** Whether a pooler stands before PostgreSQL. It gives out process ids of its own. */
+    boolean isPooled() throws SQLException {
+        if (dialect != Dialect.POSTGRES) {
+            return false;
+        }
+        try {
+            Object told = connection.getClass().getMethod("getBackendPID").invoke(connection);
+            return !texts("SELECT pg_backend_pid()").contains(told.toString());
+        } catch (ReflectiveOperationException unknownDriver) {
+            return true;
+        }
+    }
+
+    /** Ends the transaction, if there is one, and returns to committing each statement. */
+    void rollBack() throws SQLException {
+        if (!connection.getAutoCommit()) {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        }
+    }
+
     /** Makes the object that will close this session, and closes it if that fails. */
     <T> T handTo(Callable<T> owner) throws Exception {
         try {
@@ -95,10 +127,13 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            throw new IOException(e);
+        try (connection) {
+            rollBack(); // a pooler would drop its own connection otherwise
+            if (dialect == Dialect.MARIADB) {
+                execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT");
+            }
+        } catch (SQLException broken) {
+            // The server ends what a broken connection has left.
         }
     }
 }

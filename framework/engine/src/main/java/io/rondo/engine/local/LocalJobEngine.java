@@ -3,6 +3,7 @@ package io.rondo.engine.local;
 import io.rondo.api.Program;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.connector.HeldResources;
 import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
@@ -39,8 +40,9 @@ public final class LocalJobEngine implements LocalEngine {
                     job.overwrite());
             JobPlanner planner = new JobPlanner(this::storage, new PathResolution(true), job.checksOutputs());
             RecordLimit.Use limit = RecordLimits.use(request.settings());
-            try (limit) {
-                return new LocalRun(job, planner.plan(request, output -> {}), this::storage).run();
+            try (limit;
+                    HeldResources held = new HeldResources()) {
+                return new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), this::storage).run();
             }
         }
     }

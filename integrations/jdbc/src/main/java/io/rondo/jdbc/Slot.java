@@ -1,0 +1,129 @@
+package io.rondo.jdbc;
+
+import io.rondo.engine.connector.Connectors;
+import java.io.Closeable;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/**
+ * A connection that counts against a database's limit. A process counts its own, and processes share the limit through
+ * numbered locks in the server, which end with their connection however its owner dies.
+ */
+final class Slot implements Closeable {
+    private static final Map<String, Integer> TAKEN_HERE = new HashMap<>();
+    private static final long LOCAL_WAIT_MILLIS = 1_000;
+
+    private final Database database;
+    private Session session;
+    private int number = -1;
+
+    private Slot(Database database) {
+        this.database = database;
+    }
+
+    /**
+     * Connects unless the limit is reached.
+     *
+     * @param spared how many slots are left to others
+     */
+    static Optional<Slot> take(Database database, int spared, Callable<Session> connect) throws Exception {
+        if (!countHere(database, spared)) {
+            return Optional.empty();
+        }
+        Slot slot = new Slot(database);
+        boolean taken = false;
+        try {
+            slot.session = connect.call();
+            taken = slot.lock(spared);
+            return taken ? Optional.of(slot) : Optional.empty();
+        } finally {
+            if (!taken) {
+                slot.close();
+            }
+        }
+    }
+
+    private static boolean countHere(Database database, int spared) {
+        synchronized (TAKEN_HERE) {
+            boolean free = takenHere(database) < database.limits().connections() - spared;
+            if (free) {
+                TAKEN_HERE.merge(database.url().toString(), 1, Integer::sum);
+            }
+            return free;
+        }
+    }
+
+    private static int takenHere(Database database) {
+        return TAKEN_HERE.getOrDefault(database.url().toString(), 0);
+    }
+
+    /** Waits a while if this process has all slots, and returns whether it had. */
+    static boolean awaitHere(Database database) throws Exception {
+        return Connectors.waiting(() -> {
+            synchronized (TAKEN_HERE) {
+                boolean full = takenHere(database) >= database.limits().connections();
+                if (full) {
+                    TAKEN_HERE.wait(LOCAL_WAIT_MILLIS);
+                }
+                return full;
+            }
+        });
+    }
+
+    /** Behind a pooler a lock would stay on a connection of others, and the pool has its own limit. */
+    private boolean lock(int spared) throws SQLException {
+        boolean hasLocks = session.dialect() == Dialect.MARIADB || session.dialect() == Dialect.POSTGRES;
+        if (!database.limits().limitsConnections() || !hasLocks || session.isPooled()) {
+            return true;
+        }
+        for (int each = spared; each < database.limits().connections(); each++) {
+            if (call("pg_try_advisory_lock", "GET_LOCK", ", 0", each)) {
+                number = each;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean call(String ofPostgres, String ofMariaDb, String timeout, int slot) throws SQLException {
+        String call = session.dialect() == Dialect.POSTGRES
+                ? ofPostgres + "(hashtext('rondo ' || session_user), " + slot + ")"
+                : ofMariaDb + "(CONCAT('rondo ', MD5(CURRENT_USER()), ' " + slot + "')" + timeout + ")";
+        return session.query(row -> row.getBoolean(1), "SELECT " + call).get(0);
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /** The server ends a session a little after its connection, so the lock is given back first. */
+    private void unlock() {
+        try {
+            if (number >= 0) {
+                session.rollBack();
+                call("pg_advisory_unlock", "RELEASE_LOCK", "", number);
+            }
+        } catch (SQLException broken) {
+            // The lock has ended with the connection.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (session != null) {
+                unlock();
+                session.close();
+            }
+        } finally {
+            synchronized (TAKEN_HERE) {
+                TAKEN_HERE.compute(database.url().toString(), (url, taken) -> taken == 1 ? null : taken - 1);
+                TAKEN_HERE.notifyAll();
+            }
+        }
+    }
+}
