@@ -16,6 +16,7 @@ import io.rondo.api.Text;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
+import io.rondo.dfs.model.Kept;
 import io.rondo.engine.planner.WholeFiles;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commits to a real server: MinIO, which is the more awkward, or another by {@code -Drondo.object-server=KIND}. */
 @Tag("process")
@@ -84,15 +87,21 @@ class BucketCommitTest {
         private final Owner owner = new Owner(UUID.randomUUID().toString(), "j1-1");
         private final String output = BucketCommitTest.this.output;
         private final String version;
+        private final Kept kept;
         private List<PrivateFile> files;
         private String receipt;
 
         Commit(String version) {
+            this(version, Kept.NONE);
+        }
+
+        Commit(String version, Kept kept) {
+            this.kept = kept;
             this.version = version;
         }
 
         BucketOutput on(BucketStorage storage) {
-            return new BucketOutput(storage, new OutputTarget("", output, true), owner);
+            return new BucketOutput(storage, new OutputTarget("", output, !kept.any(), kept), owner);
         }
 
         /** Takes the steps from one up to another: 0 reserves, 1 prepares, 2 publishes and 3 cleans. */
@@ -188,6 +197,51 @@ class BucketCommitTest {
                 assertOnly(List.of(version, version), version);
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALL", "OTHER_PARTITIONS"})
+    void anAdditionThatStallsBeforeAnyRequestIsSeenWholeAndLeavesTheNextOne(Kept kept) throws IOException {
+        AtomicBoolean stalled = new AtomicBoolean(true);
+        for (int changes = 0; stalled.getAndSet(false); changes++) {
+            output = "s3://" + bucket + "/out" + changes;
+            new Commit("old").take(0, 4);
+            Commit commit = new Commit("new", kept).take(0, 2);
+            List<String> added = kept == Kept.ALL ? List.of("new", "new", "old", "old") : NEW;
+            AtomicInteger left = new AtomicInteger(changes);
+            try {
+                commit.step(2, BucketJobs.beforeEachChange(() -> {
+                    if (left.getAndDecrement() == 0) {
+                        stalled.set(true);
+                        assertTrue(List.of(OLD, added).contains(sorted()));
+                        commit.take(2, 4);
+                        new Commit("x", Kept.ALL).take(0, 4);
+                    }
+                }));
+            } catch (RondoException e) {
+                assertTrue(stalled.get(), e.toString());
+            }
+            assertEquals(added, sorted().subList(0, added.size()));
+            assertEquals(added.size() + (stalled.get() ? 2 : 0), sorted().size());
+        }
+    }
+
+    private List<String> sorted() throws IOException {
+        return read(output).stream().sorted().toList();
+    }
+
+    @Test
+    void anAdditionKeepsWhatOthersHaveWrittenEvenAfterItsPreparation() throws IOException {
+        server.put(bucket, "x/out/b=1/data_0.txt", "other");
+        server.put(bucket, "x/out/b=1/removed.txt", "removed");
+        Commit commit = new Commit("new", Kept.OTHER_PARTITIONS).take(0, 2);
+        server.put(bucket, "x/out/b=2/late.txt", "late");
+        server.delete(bucket, "x/out/b=1/removed.txt");
+        commit.take(2, 4);
+        assertEquals(List.of("late", "new", "new", "other"), sorted());
+        new Commit("x", Kept.OTHER_PARTITIONS).take(0, 4);
+        assertOnly(read(output), "replaced");
+        assertEquals(List.of("late", "other", "x", "x"), sorted());
     }
 
     @Test
@@ -443,8 +497,10 @@ class BucketCommitTest {
             String alias = output.replace("s3:", "s3a:");
             assertEquals(
                     "output-is-input",
-                    assertThrows(JobFailed.class, () -> rondo.overwrite().run(Copy.class, output, alias))
+                    assertThrows(JobFailed.class, () -> rondo.overwrite().run(Copy.class, output + "*", alias))
                             .code());
+            rondo.overwrite().run(Copy.class, output, alias);
+            assertOnly(read(output), "after replacing what was read");
             rondo.run(Copy.class, output, alias + "2");
             assertEquals(100, String.join("", read(output + "2")).lines().count());
         }

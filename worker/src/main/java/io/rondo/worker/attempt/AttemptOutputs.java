@@ -135,8 +135,20 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     @Override
     public OutputFile create(int output, String path) throws IOException {
         OutputTarget target = submission.outputs().get(output);
-        return new TimedOutputFile(
-                listed(output, target.inStore() ? inStore(path) : foreign(target, path)), attempt.timer());
+        return new TimedOutputFile(listed(output, privateFile(target, path)), attempt.timer());
+    }
+
+    @Override
+    public boolean adds(int output) {
+        return submission.outputs().get(output).kept().any();
+    }
+
+    private PrivateOutputFile privateFile(OutputTarget target, String path) throws IOException {
+        if (!target.inStore() && storages.of(target.uri()) instanceof BucketStorage bucket) {
+            return pending(bucket, target, BucketLayout.uniquePath(path, submission.submission()));
+        }
+        String name = target.kept().any() ? BucketLayout.tagged(path, submission.submission()) : path;
+        return target.inStore() ? inStore(name) : foreign(target, name);
     }
 
     /**
@@ -206,9 +218,6 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     }
 
     private PrivateOutputFile foreign(OutputTarget target, String name) throws IOException {
-        if (storages.of(target.uri()) instanceof BucketStorage bucket) {
-            return pending(bucket, target, BucketLayout.uniquePath(name, submission.submission()));
-        }
         OutputStorage storage = storages.output(target.uri());
         ForeignOutput.Owner owner = new ForeignOutput.Owner(submission.submission(), id.job());
         String uri = new ForeignOutput(storage, target, owner).privateFile(id, String.valueOf(created++));

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.model.Kept;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
@@ -16,6 +17,7 @@ import io.rondo.worker.commit.ForeignOutput.Owner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ import java.util.regex.Pattern;
 /**
  * One job's output directory in a bucket, and the steps of its commit. A bucket has no rename, so attempts upload to the
  * final keys and leave their uploads pending. Rondo's readers follow {@code _SUCCESS}, so the one write of that replaces
- * the old output by the new one.
+ * the old output by the new one. For a job that adds to the output, it lists the kept files too.
  *
  * <pre>
  * NAME/part-r-00000-ID-RANDOM  pending until the decision
@@ -48,6 +50,7 @@ public final class BucketOutput implements DirectoryOutput {
     private final String destination;
     private final Owner owner;
     private final boolean overwrite;
+    private final Kept kept;
     /** How the URIs of all the destination's objects begin. */
     private final String inside;
 
@@ -60,15 +63,22 @@ public final class BucketOutput implements DirectoryOutput {
      * @param success the content of the new {@code _SUCCESS}
      * @param oldSuccess the identity of the one that it replaces; empty if there is none
      * @param oldFiles the URIs of the replaced output's other objects
+     * @param counters for a job that adds to the output, whose {@code _SUCCESS} is made when it is published
      */
     @SuppressWarnings("ArrayRecordComponent")
-    record Plan(List<PrivateFile> files, byte[] success, String oldSuccess, List<String> oldFiles) {}
+    record Plan(
+            List<PrivateFile> files,
+            byte[] success,
+            String oldSuccess,
+            List<String> oldFiles,
+            Map<String, Long> counters) {}
 
     public BucketOutput(BucketStorage bucket, OutputTarget target, Owner owner) {
         this.bucket = bucket;
         this.destination = target.uri().replaceFirst("/$", "");
         this.owner = owner;
         this.overwrite = target.overwrite();
+        this.kept = target.kept();
         this.inside = BucketLayout.prefix(bucket, destination);
         this.success = inside + SuccessFile.NAME;
         this.reservation = inside + BucketLayout.RESERVATION;
@@ -112,7 +122,7 @@ public final class BucketOutput implements DirectoryOutput {
         new BucketRehearsal(bucket, destination, hidden + "/rehearsal-" + UUID.randomUUID()).run();
     }
 
-    /** Returns the objects of the old output, or throws if they may not be replaced. */
+    /** Returns the objects of the old output, or throws if they may not be replaced or added to. */
     private List<Entry> replaced(List<Entry> objects) {
         // Servers ignore conditions on deleting, so a late cleaning can take the reservation from a prepared job.
         if (objects.stream().anyMatch(object -> isPlan(object) && !isOurs(object.uri()))) {
@@ -129,6 +139,9 @@ public final class BucketOutput implements DirectoryOutput {
                                 + " shows. Wait for its end. If it ran without a cluster and has died, run bin/rondo"
                                 + " recover on its output.");
             }
+        }
+        if (kept.any()) {
+            return old;
         }
         if (!old.isEmpty() && !overwrite) {
             throw exists("Choose another, remove it, or give --overwrite.");
@@ -181,15 +194,7 @@ public final class BucketOutput implements DirectoryOutput {
         forEach(files, this::verify);
         FaultPoint.OUTPUT_GATHERED.reached();
         List<Entry> old = replaced(BucketLayout.objects(bucket, destination));
-        Plan plan = new Plan(
-                files,
-                successOf(files, counters),
-                old.stream()
-                        .filter(object -> object.uri().equals(success))
-                        .map(Entry::identity)
-                        .findAny()
-                        .orElse(""),
-                old.stream().map(Entry::uri).filter(uri -> !uri.equals(success)).toList());
+        Plan plan = kept.any() ? planToAdd(files, counters, old) : planToReplace(files, counters, old);
         String receipt = PLAN + UUID.randomUUID();
         bucket.put(hidden + "/" + receipt, Wire.of(Plan.class).encode(plan));
         if (!isOurs(holder())) { // only now, so that either this or the next job's reservation sees the other
@@ -200,6 +205,32 @@ public final class BucketOutput implements DirectoryOutput {
         }
         FaultPoint.OUTPUT_READY.reached();
         return receipt;
+    }
+
+    private Plan planToReplace(List<PrivateFile> files, Map<String, Long> counters, List<Entry> old)
+            throws IOException {
+        return new Plan(
+                files,
+                successOf(List.of(), files, counters),
+                old.stream()
+                        .filter(object -> object.uri().equals(success))
+                        .map(Entry::identity)
+                        .findAny()
+                        .orElse(""),
+                old.stream().map(Entry::uri).filter(uri -> !uri.equals(success)).toList(),
+                Map.of());
+    }
+
+    private Plan planToAdd(List<PrivateFile> files, Map<String, Long> counters, List<Entry> old) {
+        BucketContents contents = new BucketContents(inside, old);
+        List<String> paths = files.stream().map(PrivateFile::name).toList();
+        contents.requireRoomFor(paths);
+        return new Plan(
+                files,
+                new byte[0],
+                "",
+                kept == Kept.OTHER_PARTITIONS ? contents.inPartitionsOf(paths) : List.of(),
+                counters);
     }
 
     private void verify(PrivateFile file) throws IOException {
@@ -214,11 +245,12 @@ public final class BucketOutput implements DirectoryOutput {
         }
     }
 
-    private byte[] successOf(List<PrivateFile> files, Map<String, Long> counters) throws IOException {
+    private byte[] successOf(List<SuccessFile.Part> earlier, List<PrivateFile> files, Map<String, Long> counters)
+            throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        List<SuccessFile.Part> parts = files.stream()
-                .map(file -> new SuccessFile.Part(file.name(), file.length(), file.crc()))
-                .toList();
+        List<SuccessFile.Part> parts = new ArrayList<>(earlier);
+        files.forEach(file -> parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc())));
+        parts.sort(Comparator.comparing(SuccessFile.Part::name));
         SuccessFile.write(owner.job(), owner.submission(), parts, counters, bytes::write);
         return bytes.toByteArray();
     }
@@ -240,7 +272,11 @@ public final class BucketOutput implements DirectoryOutput {
         if (!published) {
             forEach(plan.files(), this::complete);
             FaultPoint.OUTPUT_PUBLISHING.reached();
-            writeSuccess(plan, receipt);
+            if (kept.any()) {
+                extendSuccess(plan, receipt);
+            } else {
+                writeSuccess(plan, receipt);
+            }
         }
         FaultPoint.OUTPUT_PUBLISHED.reached();
         bucket.delete(plan.oldFiles());
@@ -272,6 +308,35 @@ public final class BucketOutput implements DirectoryOutput {
                     "destination-in-the-way",
                     "the job is committed, but somebody else has written " + success
                             + " meanwhile. Move that away; publication then goes on by itself.");
+        }
+    }
+
+    /**
+     * Lists the kept files only now, so that what others have added or removed since the preparation counts. The old
+     * {@code _SUCCESS} is read before the plan is looked for: if the plan is still there, no later job has written it.
+     */
+    private void extendSuccess(Plan plan, String receipt) throws IOException {
+        Optional<Content> old = bucket.get(success);
+        if (old.isPresent() && SuccessFile.isOf(owner.submission(), text(old.get()))) {
+            return;
+        }
+        List<Entry> others = BucketLayout.objects(bucket, destination).stream()
+                .filter(object -> !isOurs(object.uri()))
+                .toList();
+        byte[] content =
+                successOf(new BucketContents(inside, others).kept(old, plan.oldFiles()), plan.files(), plan.counters());
+        boolean planned = bucket.get(hidden + "/" + receipt).isPresent();
+        boolean written = planned
+                && (old.isPresent()
+                        ? bucket.putIfMatch(success, old.get().identity(), content)
+                        : bucket.putIfAbsent(success, content));
+        if (!written && !isPublished()) {
+            throw planned
+                    ? RondoException.retryable(
+                            "destination-in-the-way",
+                            "the job is committed, but somebody else has just written " + success
+                                    + ". Publication goes on by itself.")
+                    : planRemoved(receipt);
         }
     }
 

@@ -6,6 +6,7 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.dfs.model.Kept;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
@@ -38,11 +39,15 @@ import java.util.stream.Stream;
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
  * .NAME.rondo-old-ID/       the replaced output, with --overwrite, until the end
+ * .NAME.rondo-adding-ID/    for a job that adds to NAME: holds it as out/ while files are moved in, and replaced files
  * .NAME.rondo-run-…/        the record and decision of a run without a cluster, beside its first output
  * </pre>
  *
  * ID is the submission's, which its client made unique. A job's number is not enough: two clusters, or two embedded
  * runs, may write to the same file system with the same numbers.
+ *
+ * <p>Like an output that is overwritten, one that is added to is renamed away first, so readers find it as it was, not at
+ * all, or complete. Nothing is copied or linked, and nothing that others have put into it can be missed.
  *
  * <p>Every step can be repeated after a crash at any point.
  */
@@ -60,6 +65,9 @@ public final class ForeignOutput implements DirectoryOutput {
     private static final Set<String> LASTING =
             Set.of("Not a directory", "Read-only file system", "Operation not permitted");
 
+    /** The name of the destination while it is set aside for adding. */
+    private static final String OPENED = "/out";
+
     private static final String OWNER = "owner";
     /** Bytes to read of a file to find its owner. */
     private static final int START = 16 << 10;
@@ -68,6 +76,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String destination;
     private final Owner owner;
     private final boolean overwrite;
+    private final Kept kept;
     private final String sibling;
     private final String reserved;
     private final String claim;
@@ -78,6 +87,7 @@ public final class ForeignOutput implements DirectoryOutput {
 
     private final String hidden;
     private final String old;
+    private final String adding;
 
     /**
      * The job that owns an output.
@@ -113,11 +123,13 @@ public final class ForeignOutput implements DirectoryOutput {
         this.destination = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
         this.owner = owner;
         this.overwrite = target.overwrite();
+        this.kept = target.kept();
         this.sibling = hiddenBeside(destination);
         this.reserved = sibling + "reserved";
         this.claim = sibling + "claim-" + owner.submission();
         this.hidden = sibling + owner.submission();
         this.old = sibling + "old-" + owner.submission();
+        this.adding = sibling + "adding-" + owner.submission();
     }
 
     static String hiddenBeside(String destination) {
@@ -163,13 +175,23 @@ public final class ForeignOutput implements DirectoryOutput {
         takeReservation();
         FaultPoint.OUTPUT_RESERVED.reached();
         Optional<Entry> present = storage.stat(destination);
+        if (kept.any() && present.filter(Entry::directory).isPresent()) {
+            try {
+                DirectoryMerge.requireMovable(storage, destination, reserved);
+            } catch (RondoException e) {
+                releaseReservation();
+                throw e;
+            }
+            storage.makeDirectories(attempts());
+            return;
+        }
         if (present.isPresent() && !mayOverwrite(present.get())) {
             releaseReservation();
             throw RondoException.user(
                     "output-exists",
                     "The output " + destination
                             + " exists already and nothing in it was touched. "
-                            + (storage.scheme().equals("hdfs")
+                            + (storage.scheme().equals("hdfs") && present.get().directory()
                                     ? "Choose another or remove it: nothing is overwritten on HDFS."
                                     : present.get().directory()
                                             ? "Choose another, remove it, or give --overwrite."
@@ -235,6 +257,15 @@ public final class ForeignOutput implements DirectoryOutput {
     static boolean looksLikeOutput(List<String> names) {
         return names.contains(SuccessFile.NAME)
                 || names.stream().allMatch(name -> PART.matcher(name).matches());
+    }
+
+    /**
+     * Whether the files in a directory of an output without {@code _SUCCESS} may be replaced.
+     *
+     * @param path of the directory within the output
+     */
+    static boolean looksLikePartition(String path, List<String> files) {
+        return path.contains("=") || looksLikeOutput(files);
     }
 
     private void takeReservation() throws IOException {
@@ -309,7 +340,7 @@ public final class ForeignOutput implements DirectoryOutput {
     /** Moves exactly these files into one directory, adds _SUCCESS, and checks the listing. Needs no receipt. */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
-        if (published()) {
+        if (published() || kept.any() && storage.stat(adding + OPENED).isPresent()) {
             return "";
         }
         storage.makeDirectories(ready());
@@ -328,8 +359,27 @@ public final class ForeignOutput implements DirectoryOutput {
             length = SuccessFile.write(owner.job(), owner.submission(), parts, counters, file::write);
         }
         check(files, length);
+        if (kept.any()) {
+            storage.makeDirectories(adding);
+            requireCanAdd();
+        }
         FaultPoint.OUTPUT_READY.reached();
         return "";
+    }
+
+    /** Returns false if there is nothing to add to. */
+    private boolean requireCanAdd() throws IOException {
+        Optional<Entry> present = storage.stat(destination);
+        if (present.isPresent() && !present.get().directory()) {
+            throw RondoException.user("output-unusable", "The output " + destination + " is a file. Move it away.");
+        } else if (present.isPresent()) {
+            merge(destination).requirePossible();
+        }
+        return present.isPresent();
+    }
+
+    private DirectoryMerge merge(String into) throws IOException {
+        return new DirectoryMerge(storage, kept, owner.submission(), ready(), into);
     }
 
     private void gather(PrivateFile file) throws IOException {
@@ -431,6 +481,9 @@ public final class ForeignOutput implements DirectoryOutput {
      * run has renamed it, and the output may have been moved or deleted since.
      */
     public void publish() throws IOException {
+        if (kept.any() && add()) {
+            return;
+        }
         if (storage.stat(ready()).isEmpty()) {
             if (storage.stat(attempts()).isPresent() || containsOurs()) {
                 return;
@@ -454,6 +507,49 @@ public final class ForeignOutput implements DirectoryOutput {
         FaultPoint.OUTPUT_PUBLISHED.reached();
     }
 
+    /** Returns false if this was done before, or if there is no directory to add to. */
+    private boolean add() throws IOException {
+        String opened = adding + OPENED;
+        try {
+            if (storage.stat(opened).isEmpty()) {
+                if (storage.stat(ready()).isEmpty() || !requireCanAdd()) {
+                    return false;
+                }
+                storage.move(destination, opened);
+            }
+            FaultPoint.OUTPUT_PUBLISHING.reached();
+            if (storage.stat(ready()).isPresent()) {
+                merge(opened).run(adding);
+                storage.move(ready(), adding + "/" + UUID.randomUUID()); // only empty directories are left in it
+            }
+        } catch (RondoException e) {
+            throw e.kind() == ErrorKind.USER ? obstructed(e.getMessage(), e) : e;
+        }
+        putBack(opened);
+        FaultPoint.OUTPUT_PUBLISHED.reached();
+        return true;
+    }
+
+    private void putBack(String opened) throws IOException {
+        try {
+            storage.move(opened, destination);
+        } catch (FileAlreadyExistsException e) {
+            throw obstructed(
+                    "All its files, old and new, lie in " + opened + ", but something has taken its place at "
+                            + destination + ". Move that away.",
+                    e);
+        }
+    }
+
+    private RondoException obstructed(String how, Exception cause) {
+        return new RondoException(
+                ErrorKind.RETRYABLE,
+                "destination-in-the-way",
+                "the job is committed, but its output cannot be published yet. " + how
+                        + " Publication then goes on by itself.",
+                cause);
+    }
+
     private RondoException inTheWay(IOException cause) {
         return new RondoException(
                 ErrorKind.RETRYABLE,
@@ -466,11 +562,33 @@ public final class ForeignOutput implements DirectoryOutput {
 
     @Override
     public void clean() throws IOException {
+        if (kept.any()) {
+            endAdding();
+        }
         storage.deleteTree(hidden);
         storage.deleteTree(old);
         FaultPoint.OUTPUT_CLEANING.reached();
         releaseReservation();
         FaultPoint.OUTPUT_CLEANED.reached();
+    }
+
+    /**
+     * A late publication may set the destination aside again at any time. So the place for that is renamed, which makes
+     * it fail from then on, and only then searched.
+     */
+    private void endAdding() throws IOException {
+        removeOld();
+        if (storage.stat(adding).isPresent()) {
+            storage.move(adding, old);
+            removeOld();
+        }
+    }
+
+    private void removeOld() throws IOException {
+        if (storage.stat(old + OPENED).isPresent()) {
+            putBack(old + OPENED);
+        }
+        storage.deleteTree(old);
     }
 
     private void releaseReservation() throws IOException {

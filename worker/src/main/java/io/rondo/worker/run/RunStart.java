@@ -1,5 +1,7 @@
 package io.rondo.worker.run;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.dfs.model.Kept;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.engine.planner.PlanningListener;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -9,10 +11,12 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.JobPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +29,10 @@ public final class RunStart implements PlanningListener {
     private final Recovery recovery;
     private Map<Integer, RunRecord.SinkGroup> sinks;
     private List<Recovered> finished;
+    /** Without the files in the job's own outputs, which its commit changes: a run that repeats it finds others. */
     private List<InputSplit> splits;
+
+    private boolean readsOutput;
 
     /** @param lastStep takes the step after which a job that has succeeded is a new one */
     public RunStart(RunSites sites, Executor lastStep) {
@@ -48,13 +55,23 @@ public final class RunStart implements PlanningListener {
 
     @Override
     public void planned(PlannedJob job) {
-        splits = job.splits();
+        Predicate<String> inOutputs = job.inOutputs();
+        splits = new ArrayList<>();
+        for (InputSplit split : job.splits()) {
+            List<FileSlice> others = split.slices().stream()
+                    .filter(slice -> !inOutputs.test(slice.uri()))
+                    .toList();
+            boolean whole = others.size() == split.slices().size();
+            splits.add(whole ? split : new InputSplit(split.input(), others));
+            readsOutput |= !whole;
+        }
     }
 
     /**
      * The end of the dead run that this one would repeat, if that had committed. Running again would then refuse its
      * directories, or give its sinks all records twice. A job that only overwrites directories does run again, which
-     * does no harm, since a source may have other records in the same splits.
+     * does no harm, since a source may have other records in the same splits; but not if it reads one of them, which it
+     * would change twice.
      */
     public Optional<JobStatus> done(JobSubmission submission) {
         Optional<JobStatus> done = repeated(submission);
@@ -68,7 +85,7 @@ public final class RunStart implements PlanningListener {
     }
 
     private Optional<JobStatus> repeated(JobSubmission submission) {
-        if (finished.isEmpty() || submission.outputs().stream().allMatch(OutputTarget::overwrite)) {
+        if (finished.isEmpty() || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
             return Optional.empty();
         }
         if (sinks.isEmpty() && !sites.allExist(submission.outputs())) {
@@ -79,6 +96,10 @@ public final class RunStart implements PlanningListener {
                 .filter(recovered -> recovered.run().work().equals(work))
                 .findFirst()
                 .map(recovered -> succeeded(recovered, submission));
+    }
+
+    private static boolean replaces(OutputTarget output) {
+        return output.overwrite() || output.kept() == Kept.OTHER_PARTITIONS;
     }
 
     private static JobStatus succeeded(Recovered recovered, JobSubmission submission) {

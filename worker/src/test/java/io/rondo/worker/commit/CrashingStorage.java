@@ -12,11 +12,20 @@ import java.util.Optional;
 /** A storage that simulates a crash just before or just after its n-th change. */
 final class CrashingStorage implements OutputStorage {
     private final OutputStorage storage;
+    private final DiskWaits.Step meanwhile;
     private int left;
 
     /** @param changes how many changes happen before the crash; a write that is cut off counts as one */
     CrashingStorage(OutputStorage storage, int changes) {
+        this(storage, changes, () -> {
+            throw new Crash();
+        });
+    }
+
+    /** One that pauses instead: {@code meanwhile} runs before the next change. */
+    CrashingStorage(OutputStorage storage, int changes, DiskWaits.Step meanwhile) {
         this.storage = storage;
+        this.meanwhile = meanwhile;
         this.left = changes;
     }
 
@@ -25,9 +34,9 @@ final class CrashingStorage implements OutputStorage {
         private static final long serialVersionUID = 1L;
     }
 
-    private void change() {
+    private void change() throws IOException {
         if (--left < 0) {
-            throw new Crash();
+            meanwhile.run();
         }
     }
 
@@ -98,6 +107,11 @@ final class CrashingStorage implements OutputStorage {
         }
         change();
         storage.deleteTree(uri);
+    }
+
+    @Override
+    public String name(Entry entry) {
+        return storage.name(entry);
     }
 
     @Override

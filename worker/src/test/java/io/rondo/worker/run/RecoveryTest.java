@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.storage.LocalStorage;
@@ -78,6 +79,39 @@ class RecoveryTest {
         Random random = new Random(SEED);
         for (int i = 0; i < HISTORIES; i++) {
             deaths(outputs, overwrite, random.nextInt(MAX_CHANGES), random.nextInt(MAX_CHANGES / 2));
+        }
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @CsvSource({"APPEND, 2", "OVERWRITE_PARTITIONS, 1"})
+    void afterADeathAtAnyChangeTheNextRunHasAddedOnce(SaveMode mode, int parts) throws IOException {
+        Random random = new Random(SEED);
+        boolean died = true;
+        for (int first = 0; died; first++) {
+            World adding = new World();
+            adding.process().run(ALL, false);
+            adding.booked.clear();
+            adding.mode = mode;
+            died = adding.process(first).run(ALL, false).died();
+            boolean again = died;
+            for (int changes : new int[] {random.nextInt(MAX_CHANGES), Integer.MAX_VALUE}) {
+                again = again
+                        && (adding.booked.isEmpty() || hasRecord(adding))
+                        && adding.process(changes).run(ALL, false).died();
+            }
+            adding.process().recover("mem:/x/a");
+            String history = "a death after " + first + " changes";
+            assertEquals(List.of(), adding.hidden(), history);
+            assertEquals(1, adding.booked.size(), history);
+            for (String output : List.of("mem:/x/a/part", "mem:/y/b/part")) {
+                assertEquals(
+                        parts,
+                        adding.files.keySet().stream()
+                                .filter(path -> path.startsWith(output))
+                                .count(),
+                        history);
+            }
         }
     }
 

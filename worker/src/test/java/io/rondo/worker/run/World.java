@@ -9,6 +9,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
@@ -61,6 +62,9 @@ final class World implements Clock {
 
     boolean ledgerRefusesCleaning;
     boolean planningFails;
+
+    /** Of the runs that do not overwrite. */
+    SaveMode mode = SaveMode.ERROR_IF_EXISTS;
 
     private final Map<String, Long> latestCalls = new HashMap<>();
     private long millis = Heartbeat.DEAD_AFTER.toMillis();
@@ -210,8 +214,13 @@ final class World implements Clock {
         <T> T planned(String outputs, boolean overwrite, Sequel<T> sequel) throws IOException {
             CURRENT.set(this);
             try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
-                JobRequest request =
-                        JobRequest.of(program, List.of(outputs.split(" ")), List.of(), Map.of(), SETTINGS, overwrite);
+                JobRequest request = JobRequest.of(
+                        program,
+                        List.of(outputs.split(" ")),
+                        List.of(),
+                        Map.of(),
+                        SETTINGS,
+                        overwrite ? SaveMode.OVERWRITE : mode);
                 RunStart start = new RunStart(sites, lastStep);
                 PlannedJob job =
                         new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
@@ -234,10 +243,11 @@ final class World implements Clock {
                                     storage, target, new ForeignOutput.Owner(submission.submission(), "j1-1"))
                             .privateFile(attempt, "0");
                     storage.create(uri).close();
+                    String name = target.kept().any() ? "part-m-00000-" + submission.submission() : "part-m-00000";
                     written.add(new OutputFiles(
                             submission.outputs().indexOf(target),
                             List.of(),
-                            List.of(new PrivateFile("part-m-00000", uri, 0, 0))));
+                            List.of(new PrivateFile(name, uri, 0, 0))));
                 }
             }
             return new TaskManifest(attempt, written, Map.of());

@@ -2,6 +2,7 @@ package io.rondo.dfs.client;
 
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.SealedFile;
 import java.io.IOException;
 import java.util.List;
@@ -13,13 +14,17 @@ import java.util.List;
 public interface OutputTransactions {
     /**
      * Reserves output directories for a job. Fails with {@code output-exists} if one exists and must not be
-     * overwritten, and with {@code output-reserved} if another job has reserved one. Nothing becomes visible.
+     * overwritten or added to, and with {@code output-reserved} if another job has reserved one. Nothing becomes visible.
      *
      * @param owner the user who will own the directories
      */
     void reserve(String transaction, String owner, List<Reservation> outputs);
 
-    record Reservation(String path, boolean overwrite) {}
+    record Reservation(String path, boolean overwrite, Kept kept) {
+        public Reservation(String path, boolean overwrite) {
+            this(path, overwrite, Kept.NONE);
+        }
+    }
 
     /** Writes a file of a task attempt. Its chunks belong to the transaction, and it is not visible. */
     UnpublishedFile write(String transaction, String name);

@@ -4,6 +4,7 @@ import io.rondo.base.leader.Guard;
 import io.rondo.base.rpc.Principal;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.placement.NodeInfo;
 import java.util.List;
 
@@ -120,8 +121,16 @@ public sealed interface NamespaceRequest
         }
     }
 
-    /** An output directory and whether it may be overwritten. */
-    record Target(String path, boolean overwrite) {}
+    /** An output directory, whether it may be overwritten as a whole, and else what is kept of it. */
+    record Target(String path, boolean overwrite, Kept kept) {
+        public Target {
+            kept = Kept.orNone(kept);
+        }
+
+        public Target(String path, boolean overwrite) {
+            this(path, overwrite, Kept.NONE);
+        }
+    }
 
     /**
      * The store's vote for an output: its manifest and all chunks are durable. {@code directories} counts those within

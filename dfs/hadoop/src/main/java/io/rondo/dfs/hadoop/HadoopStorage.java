@@ -31,6 +31,7 @@ import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.protocol.HdfsFileStatus;
 import org.apache.hadoop.ipc.RemoteException;
+import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.UserGroupInformation;
 
 /**
@@ -274,6 +275,17 @@ public final class HadoopStorage implements OutputStorage {
             throw e;
         } finally {
             Reference.reachabilityFence(context);
+        }
+    }
+
+    @Override
+    public Optional<String> obstacleToMoves(String directory, String own) throws IOException {
+        Path path = new Path(directory);
+        try {
+            system(path).access(path, FsAction.ALL);
+            return Optional.empty();
+        } catch (AccessControlException e) {
+            return Optional.of("may not be written");
         }
     }
 

@@ -10,6 +10,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.error.RondoException;
@@ -136,6 +137,25 @@ class HdfsJobsTest {
         assertEquals("output-exists", end.failure().code(), end.failure()::toString);
         assertEquals("mine", read("/there/precious"));
         assertFalse(system.exists(new Path("/.there.rondo-reserved")));
+    }
+
+    static final class Adding implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)))
+                    .write(Text.values(args.get(1)).mode(SaveMode.valueOf(args.get(2))), "day", line -> line);
+        }
+    }
+
+    @Test
+    void partitionsAreAddedToAndReplaced() throws IOException {
+        String out = root + "/days";
+        cluster.run(Adding.class, 1, write("/first", "1\n2\n"), out, "APPEND");
+        cluster.run(Adding.class, 1, root + "/first", out, "APPEND");
+        cluster.run(Adding.class, 1, write("/second", "2\n3\n"), out, "OVERWRITE_PARTITIONS");
+        assertEquals(List.of("_SUCCESS", "day=1", "day=2", "day=3"), names("/days"));
+        assertEquals(2, names("/days/day=1").size());
+        assertEquals(1, names("/days/day=2").size());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.rondo.engine.planner;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Output;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
@@ -11,8 +12,10 @@ import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.OutputPlan;
+import io.rondo.plan.reject.RejectLines;
 import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Layouts;
@@ -29,10 +32,12 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
@@ -78,6 +83,12 @@ public final class JobPlanner {
             return graph.plan();
         }
 
+        /** Tests whether the file with a URI lies in one of the outputs. For one thread. */
+        public Predicate<String> inOutputs() {
+            Function<String, Optional<PlannedOutput>> around = OutputLocations.around(outputs);
+            return file -> around.apply(file).isPresent();
+        }
+
         /** The tasks of all stages that do not read an input. */
         public long reducers() {
             return graph.stages().stream().mapToLong(Stage::tasks).sum() - splits.size();
@@ -100,20 +111,39 @@ public final class JobPlanner {
         List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, listener);
         List<InputSplit> splits =
                 new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
-        OutputLocations.requireNoInputReplaced(outputs, splits);
+        OutputLocations.requireNoInputReplaced(
+                outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
         OutputLocations.requireOtherThanInputs(
                 outputs.stream()
-                        .filter(output -> checksOutputs && !output.isSink())
+                        .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
                         .toList(),
-                plan.inputs().stream()
-                        .flatMap(input -> input.paths().stream())
-                        .flatMap(path -> GlobPattern.parts(path).stream())
-                        .flatMap(path -> GlobPattern.alternatives(path).stream())
-                        .map(paths::uri)
-                        .toList());
+                plan.inputs().stream().flatMap(input -> uris(input).stream()).toList());
         PlannedJob job = planned(plan, splits, outputs, request);
         listener.planned(job);
         return job;
+    }
+
+    private List<String> uris(InputPlan<?, ?> input) {
+        return input.paths().stream()
+                .flatMap(path -> GlobPattern.parts(path).stream())
+                .flatMap(path -> GlobPattern.alternatives(path).stream())
+                .map(paths::uri)
+                .toList();
+    }
+
+    private boolean hasSuccess(PlannedOutput output) {
+        try {
+            return storages.apply(output.place())
+                    .stat(output.place() + "/" + BucketLayout.SUCCESS)
+                    .isPresent();
+        } catch (IOException e) {
+            throw unusable(output.place(), e);
+        }
+    }
+
+    private static RondoException unusable(String output, IOException e) {
+        return new RondoException(
+                ErrorKind.USER, "output-unusable", "The output " + output + " cannot be used: " + e, e);
     }
 
     /** The stages that {@link #plan} would make. It does not look at the outputs. */
@@ -253,14 +283,26 @@ public final class JobPlanner {
         Program program = request.program().program();
         try {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
-            return request.mode() != SaveMode.ERROR_IF_EXISTS
-                    ? Plans.defineWithAllArguments(program, request.arguments(), request.settings())
-                    : Plans.defineWithLines(program, request.arguments(), request.settings());
+            if (request.mode() == SaveMode.ERROR_IF_EXISTS) {
+                JobPlan plan = Plans.defineWithLines(program, request.arguments(), request.settings());
+                if (plan.outputs().stream()
+                        .flatMap(output -> output.files().stream())
+                        .noneMatch(JobPlanner::replacesFiles)) {
+                    return plan;
+                }
+            }
+            return Plans.defineWithAllArguments(program, request.arguments(), request.settings());
         } catch (IllegalPlan | RondoException e) {
             throw e;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
             throw failed(program, e, MissingClass.advice(e).orElseGet(e::toString));
         }
+    }
+
+    private static boolean replacesFiles(Output<?, ?> files) {
+        return files.mode()
+                .filter(mode -> mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS)
+                .isPresent();
     }
 
     private static RondoException failed(Program program, Throwable e, String why) {
@@ -286,8 +328,7 @@ public final class JobPlanner {
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files ->
-                            directory(output.name(), files.path(), files.mode().orElse(given), mayExist))
+                    .map(files -> directory(output, files.path(), modeOf(files, given), mayExist))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
@@ -306,23 +347,30 @@ public final class JobPlanner {
         }
     }
 
-    private PlannedOutput directory(String name, String path, SaveMode mode, boolean mayExist) {
-        if (mode == SaveMode.APPEND || mode == SaveMode.OVERWRITE_PARTITIONS) {
-            throw RondoException.user("output-unusable", "The output " + path + " cannot be added to by this version.");
-        }
-        String uri = paths.uri(path);
-        Storage storage = storages.apply(uri);
+    /** Rejects have no partitions, and those of the partitions that are kept must stay too. */
+    private static SaveMode modeOf(Output<?, ?> files, SaveMode given) {
+        boolean keepsRejects = given == SaveMode.OVERWRITE_PARTITIONS && files.format() instanceof RejectLines;
+        return files.mode().orElse(keepsRejects ? SaveMode.APPEND : given);
+    }
+
+    private PlannedOutput directory(OutputPlan<?, ?> output, String path, SaveMode mode, boolean recovered) {
+        PlannedOutput planned = PlannedOutput.directory(output.name(), paths.uri(path), mode);
+        Storage storage = storages.apply(planned.place());
         try {
-            if (checksOutputs && !mayExist && mode == SaveMode.ERROR_IF_EXISTS && BucketLayout.isTaken(storage, uri)) {
+            if (checksOutputs && planned.adds()) {
+                new EarlierOutput(storage, planned, output).requireAlike();
+            } else if (checksOutputs
+                    && !recovered
+                    && !planned.mayExist()
+                    && BucketLayout.isTaken(storage, planned.place())) {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"
                                 + " another, remove it, or give --overwrite.");
             }
         } catch (IOException e) {
-            throw new RondoException(
-                    ErrorKind.USER, "output-unusable", "The output " + path + " cannot be used: " + e, e);
+            throw unusable(path, e);
         }
-        return PlannedOutput.directory(name, uri, mode == SaveMode.OVERWRITE);
+        return planned;
     }
 }

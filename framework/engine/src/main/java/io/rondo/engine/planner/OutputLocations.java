@@ -9,12 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Checks where a job's outputs and inputs are, before anything is written. An output is published as a whole directory,
- * so outputs cannot be nested, and none can replace an input.
+ * so outputs cannot be nested, and none may become an input by accident.
  */
 final class OutputLocations {
     private static final int MAX_NAME = 255;
@@ -129,38 +136,70 @@ final class OutputLocations {
                 if (read.contains(written) && written.contains(read)) {
                     throw RondoException.user(
                             "output-in-input",
-                            "The output " + output.place() + " is also an input. Choose another output.");
+                            "The output " + output.place()
+                                    + " is also an input. Choose another output, or give --overwrite to replace it.");
                 }
             }
         }
     }
 
-    /** Throws if an output would replace an input. */
-    static void requireNoInputReplaced(List<PlannedOutput> outputs, List<InputSplit> splits) {
-        List<PlannedOutput> replacing =
-                outputs.stream().filter(PlannedOutput::overwrite).toList();
-        if (replacing.isEmpty()) {
-            return;
+    /** Finds the output in which a file lies, among those that may exist. For one thread. */
+    static Function<String, Optional<PlannedOutput>> around(List<PlannedOutput> outputs) {
+        Map<PlannedOutput, Location> places = new LinkedHashMap<>();
+        outputs.stream()
+                .filter(PlannedOutput::mayExist)
+                .forEach(output -> places.put(output, Location.of(output.place())));
+        if (places.isEmpty()) {
+            return uri -> Optional.empty();
         }
-        List<Location> places =
-                replacing.stream().map(output -> Location.of(output.place())).toList();
         Map<String, Location> directories = new HashMap<>();
+        return uri -> {
+            int name = uri.lastIndexOf('/') + 1;
+            Location file = directories
+                    .computeIfAbsent(uri.substring(0, name), Location::of)
+                    .child(uri.substring(name));
+            return places.keySet().stream()
+                    .filter(output -> places.get(output).contains(file))
+                    .findFirst();
+        };
+    }
+
+    /**
+     * Throws if a job reads files of its output without asking for them. An input that merely contains the output would
+     * read the results of the last run. And an output that merely contains an input may be a mistyped path.
+     *
+     * @param paths the URIs that an input names, by its number
+     * @param writtenByJob tells whether an output is the result of an earlier job
+     */
+    static void requireNoInputReplaced(
+            List<PlannedOutput> outputs,
+            List<InputSplit> splits,
+            IntFunction<List<String>> paths,
+            Predicate<PlannedOutput> writtenByJob) {
+        Function<String, Optional<PlannedOutput>> around = around(outputs);
+        Map<Integer, Set<PlannedOutput>> checked = new HashMap<>();
         for (InputSplit split : splits) {
             for (FileSlice slice : split.slices()) {
-                int name = slice.uri().lastIndexOf('/') + 1;
-                Location file = directories
-                        .computeIfAbsent(slice.uri().substring(0, name), Location::of)
-                        .child(slice.uri().substring(name));
-                for (int i = 0; i < places.size(); i++) {
-                    if (places.get(i).contains(file)) {
-                        throw RondoException.user(
-                                "output-is-input",
-                                "The output " + replacing.get(i).place() + " would replace the input " + slice.uri()
-                                        + ". Choose another output, or remove this one first if it is the result of"
-                                        + " an earlier run and not meant to be read.");
-                    }
+                PlannedOutput output = around.apply(slice.uri()).orElse(null);
+                if (output != null
+                        && checked.computeIfAbsent(split.input(), input -> new HashSet<>())
+                                .add(output)
+                        && !isNamed(output, paths.apply(split.input()), writtenByJob)) {
+                    throw RondoException.user(
+                            "output-is-input",
+                            "The output " + output.place() + " holds the input " + slice.uri()
+                                    + ". Choose another output, or an input that leaves it out. If the job is meant to"
+                                    + " read its output, name that directory itself as an input.");
                 }
             }
         }
+    }
+
+    private static boolean isNamed(PlannedOutput output, List<String> inputs, Predicate<PlannedOutput> writtenByJob) {
+        Location written = Location.of(output.place());
+        List<Location> within =
+                inputs.stream().map(Location::of).filter(written::contains).toList();
+        return within.stream().anyMatch(input -> input.contains(written))
+                || !within.isEmpty() && (output.adds() || writtenByJob.test(output));
     }
 }

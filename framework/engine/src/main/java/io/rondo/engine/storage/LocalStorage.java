@@ -249,6 +249,24 @@ public final class LocalStorage implements OutputStorage {
     }
 
     @Override
+    public void moveIntoExisting(String from, String to) throws IOException {
+        rename(path(from), path(to));
+    }
+
+    @Override
+    public Optional<String> obstacleToMoves(String directory, String own) throws IOException {
+        Path path = path(directory);
+        if (Files.isSymbolicLink(path)) {
+            return Optional.of("is a symbolic link");
+        } else if (!Files.isWritable(path)) {
+            return Optional.of("may not be written");
+        }
+        return Files.getFileStore(path).equals(Files.getFileStore(path(own)))
+                ? Optional.empty()
+                : Optional.of("is a mount point");
+    }
+
+    @Override
     public void syncDirectory(String uri) throws IOException {
         Disk.syncDirectory(path(uri));
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Gives a record the path {@code column=value/column=value}, with the escapes and the name for null of Hive. */
 public final class ColumnDirectories implements Function1<Object, String> {
@@ -46,6 +47,11 @@ public final class ColumnDirectories implements Function1<Object, String> {
         }
         this.columns = List.copyOf(columns);
         this.values = values;
+    }
+
+    /** How the names of the directories begin at each level, such as {@code country=}. */
+    public List<String> prefixes() {
+        return Stream.of(prefixes).map(prefix -> prefix.replace("/", "")).toList();
     }
 
     @Override

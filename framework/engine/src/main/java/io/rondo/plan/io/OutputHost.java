@@ -23,6 +23,11 @@ public interface OutputHost {
      */
     OutputFile create(int output, String path) throws IOException;
 
+    /** Whether the job adds to what the output holds, so that a file without records would only be in the way. */
+    default boolean adds(int output) {
+        return false;
+    }
+
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 

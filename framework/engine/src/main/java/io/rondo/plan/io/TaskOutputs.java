@@ -3,7 +3,6 @@ package io.rondo.plan.io;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.io.Attempt;
-import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
@@ -43,7 +42,7 @@ public final class TaskOutputs implements Closeable {
     /** @param end makes what was emitted durable */
     private record OpenOutput(Emitter<Object, Object> emitter, Optional<BatchWriter> batches, Closeable end) {}
 
-    private record Part(RecordWriter<Object, Object> writer, OutputFile file) {}
+    private record Part(RecordWriter<Object, Object> writer, DeferredFile file) {}
 
     public TaskOutputs(StageGraph graph, Stage stage, int task, OutputHost host) {
         this.graph = graph;
@@ -55,7 +54,7 @@ public final class TaskOutputs implements Closeable {
 
     /**
      * Opens an output at once, so that an attempt without records leaves an empty file, unless it writes to
-     * directories.
+     * directories or adds to its output.
      */
     @SuppressWarnings("unchecked")
     public Emitter<Object, Object> open(int output) throws IOException {
@@ -102,6 +101,7 @@ public final class TaskOutputs implements Closeable {
         return new OpenOutput(
                 (key, value) -> {
                     try {
+                        part.file.create();
                         writer.write(key, value);
                     } catch (IOException e) {
                         throw unwritable(plan, e);
@@ -109,15 +109,18 @@ public final class TaskOutputs implements Closeable {
                 },
                 writer instanceof BatchWriter batches
                                 && plan.types().valueClass().isRecord()
-                        ? Optional.of(new OutputBatches(plan, batches))
+                        ? Optional.of(new OutputBatches(plan, batches, part.file))
                         : Optional.empty(),
                 () -> release(part.writer, part.file));
     }
 
-    private record OutputBatches(OutputPlan<?, ?> plan, BatchWriter out) implements BatchWriter {
+    private record OutputBatches(OutputPlan<?, ?> plan, BatchWriter out, DeferredFile file) implements BatchWriter {
         @Override
         public void write(Column[] components, int[] rows, int count) {
             try {
+                if (count > 0) {
+                    file.create();
+                }
                 out.write(components, rows, count);
             } catch (IOException e) {
                 throw unwritable(plan, e);
@@ -164,7 +167,11 @@ public final class TaskOutputs implements Closeable {
     private Part part(int output, OutputPlan<Object, Object> plan, String prefix) throws IOException {
         OutputFormat<Object, Object> format =
                 CompressedOutput.bySetting(plan.files().orElseThrow().format(), host.compression());
-        OutputFile file = held(host.create(output, prefix + graph.partName(stage, task, output) + format.suffix()));
+        String path = prefix + graph.partName(stage, task, output) + format.suffix();
+        DeferredFile file = held(new DeferredFile(() -> host.create(output, path)));
+        if (!prefix.isEmpty() || !host.adds(output)) {
+            file.create();
+        }
         return new Part(held(format.open(file)), file);
     }
 

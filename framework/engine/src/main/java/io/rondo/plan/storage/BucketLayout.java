@@ -29,10 +29,14 @@ public final class BucketLayout {
      * would not do, since Spark repeats it when it runs a stage again.
      */
     public static String uniquePath(String path, String submission) {
+        return tagged(path, submission + "-" + UUID.randomUUID().toString().substring(0, RANDOM_DIGITS));
+    }
+
+    /** Turns {@code part-r-00003.csv} into {@code part-r-00003-TAG.csv}, so a job's files keep their order. */
+    public static String tagged(String path, String tag) {
         Matcher part = SUFFIX.matcher(path);
         int end = part.matches() ? part.start(1) : path.length();
-        String random = UUID.randomUUID().toString().substring(0, RANDOM_DIGITS);
-        return path.substring(0, end) + "-" + submission + "-" + random + path.substring(end);
+        return path.substring(0, end) + "-" + tag + path.substring(end);
     }
 
     /** Whether the URI ends in a {@link #uniquePath}. */

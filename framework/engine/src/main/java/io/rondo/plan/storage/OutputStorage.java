@@ -2,6 +2,7 @@ package io.rondo.plan.storage;
 
 import io.rondo.api.io.OutputFile;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A {@link Storage} that can also hold jobs' outputs. It has the few operations that the commit protocol needs, which
@@ -29,6 +30,21 @@ public interface OutputStorage extends Storage {
     default void moveUnsynced(String from, String to) throws IOException {
         makeDirectories(to.substring(0, to.lastIndexOf('/')));
         move(from, to);
+    }
+
+    /** Like {@link #moveUnsynced}, but it fails if the target's directory is missing. */
+    default void moveIntoExisting(String from, String to) throws IOException {
+        move(from, to);
+    }
+
+    /**
+     * Why this process could not move entries between two directories, if that is known beforehand.
+     *
+     * @param own a directory that this process has made
+     * @return a clause on {@code directory}, such as "is a symbolic link"
+     */
+    default Optional<String> obstacleToMoves(String directory, String own) throws IOException {
+        return Optional.empty();
     }
 
     /** Makes the entries of a directory durable, after {@link #moveUnsynced}. Several threads may call it at once. */

@@ -1,8 +1,10 @@
 package io.rondo.engine.planner;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.api.SaveMode;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.InputSplit;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,21 +71,28 @@ class OutputLocationsTest {
     }
 
     @Test
-    void anInputCannotBeReplaced() {
+    void anInputThatMerelyContainsTheOutputCannotBeReplaced() {
         List<InputSplit> splits = List.of(reading("rondo:/in/a/part-0"), new InputSplit(0, List.of()));
         for (String output : List.of("rondo:/in", "rondo:/in/a", "rondo:/in/a/part-0")) {
-            List<PlannedOutput> replacing = List.of(PlannedOutput.directory("main", output, true));
+            List<PlannedOutput> replacing = List.of(PlannedOutput.directory("main", output, SaveMode.OVERWRITE));
             assertEquals(
                     "output-is-input",
-                    assertThrows(RondoException.class, () -> OutputLocations.requireNoInputReplaced(replacing, splits))
+                    assertThrows(
+                                    RondoException.class,
+                                    () -> OutputLocations.requireNoInputReplaced(
+                                            replacing, splits, input -> List.of("rondo:/"), any -> true))
                             .code());
         }
-        OutputLocations.requireNoInputReplaced(List.of(PlannedOutput.directory("main", "rondo:/in/b", true)), splits);
+        OutputLocations.requireNoInputReplaced(
+                List.of(PlannedOutput.directory("main", "rondo:/in/b", SaveMode.OVERWRITE)),
+                splits,
+                input -> List.of("rondo:/"),
+                any -> true);
     }
 
     @Test
     void anOutputMayLieInsideAnInputButNotBeOne() {
-        List<PlannedOutput> inside = List.of(PlannedOutput.directory("main", "rondo:/in/x/out", true));
+        List<PlannedOutput> inside = List.of(PlannedOutput.directory("main", "rondo:/in/x/out", SaveMode.OVERWRITE));
         OutputLocations.requireOtherThanInputs(
                 inside, List.of("rondo:/in", "rondo:/[ij]n/*", "rondo:/in/x/out2", "file:///in/x/out"));
         assertEquals(
@@ -91,5 +101,28 @@ class OutputLocationsTest {
                                 RondoException.class,
                                 () -> OutputLocations.requireOtherThanInputs(inside, List.of("rondo:/in/./x/out/")))
                         .code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rondo:/out, OVERWRITE, false, true",
+        "rondo:/out/raw, OVERWRITE, false, false",
+        "rondo:/out/raw, OVERWRITE, true, true",
+        "rondo:/out/*, OVERWRITE_PARTITIONS, false, true",
+        "rondo:/o*, OVERWRITE, true, false",
+        "rondo:/, APPEND, true, false"
+    })
+    void aJobReadsItsOutputOnlyIfItNamesIt(String input, SaveMode mode, boolean writtenByJob, boolean allowed) {
+        Executable check = () -> OutputLocations.requireNoInputReplaced(
+                List.of(PlannedOutput.directory("main", "rondo:/out", mode)),
+                List.of(reading("rondo:/out/raw/part-0")),
+                number -> List.of(input),
+                output -> writtenByJob);
+        if (allowed) {
+            assertDoesNotThrow(check);
+        } else {
+            assertEquals(
+                    "output-is-input", assertThrows(RondoException.class, check).code());
+        }
     }
 }

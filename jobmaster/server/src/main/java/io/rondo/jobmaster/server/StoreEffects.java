@@ -70,7 +70,7 @@ final class StoreEffects {
 
     JobCommand reserve(StoreJob job) {
         List<Reservation> reservations = job.inStore().stream()
-                .map(output -> new Reservation(StoreUri.path(output.uri()), output.overwrite()))
+                .map(output -> new Reservation(StoreUri.path(output.uri()), output.overwrite(), output.kept()))
                 .toList();
         return attempt(job, OutputStep.RESERVED, transactions -> {
             FaultPoint.STORE_RESERVING.reached();

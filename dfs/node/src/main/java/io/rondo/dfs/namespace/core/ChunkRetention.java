@@ -171,6 +171,11 @@ final class ChunkRetention {
         retainOrDelete(directory.manifest(), snapshots.containing(above, directory), until);
     }
 
+    /** Called when the files of an output were added to a directory. Its manifest only tells them from leftovers. */
+    void added(List<ChunkRef> manifest, String transaction) {
+        retainOrDelete(manifest, List.of(), transaction);
+    }
+
     /** Retains or deletes chunks of removed files. */
     void removed(List<ChunkRef> chunks, List<Integer> by) {
         retainOrDelete(chunks, by, "");

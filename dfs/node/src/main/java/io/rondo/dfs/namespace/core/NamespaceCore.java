@@ -282,6 +282,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         }
         if (as.request() instanceof Publish publish) { // others may have made these paths since the reservation
             permissions.checkOutputs(as.user(), transactions.unpublishedOutputs(publish.transaction()));
+            transactions.additions(publish.transaction()).forEach(each -> permissions.checkAddition(as.user(), each));
             return handlers.handle(publish, now);
         }
         transactions.requireRunning(job.transaction(), as.user().user());

@@ -1,5 +1,6 @@
 package io.rondo.dfs.namespace.core;
 
+import io.rondo.base.wire.Since;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.placement.NodeInfo;
@@ -50,7 +51,8 @@ public sealed interface NamespaceRecord
                 NamespaceRecord.ExportTaken,
                 NamespaceRecord.JoinedReleased,
                 NamespaceRecord.WriterSeen,
-                NamespaceRecord.RemovalContinued {
+                NamespaceRecord.RemovalContinued,
+                NamespaceRecord.OutputListed {
     record DirectoriesMade(String path, String owner, long time, int mode, long first) implements NamespaceRecord {}
 
     record FileCreated(
@@ -83,8 +85,24 @@ public sealed interface NamespaceRecord
 
     record Reserved(String transaction, List<Target> outputs, String owner) implements NamespaceRecord {}
 
-    record Prepared(String transaction, String path, List<ChunkRef> manifest, int files, long bytes, int directories)
-            implements NamespaceRecord {}
+    /** @param number as in {@link Transaction.PreparedOutput} */
+    record Prepared(
+            String transaction,
+            String path,
+            List<ChunkRef> manifest,
+            int files,
+            long bytes,
+            int directories,
+            long number)
+            implements NamespaceRecord {
+        Prepared(String transaction, String path, List<ChunkRef> manifest, int files, long bytes, int directories) {
+            this(transaction, path, manifest, files, bytes, directories, 0);
+        }
+    }
+
+    /** Follows the last {@link SealedPart} of an output that is to be added to a directory. */
+    @Since(4)
+    record OutputListed(String transaction, long number) implements NamespaceRecord {}
 
     /** @param atOnce as in {@link Removed}, if a directory has to be removed for an output */
     record Published(String transaction, long time, long first, int atOnce) implements NamespaceRecord {}

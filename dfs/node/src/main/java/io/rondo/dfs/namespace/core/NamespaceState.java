@@ -24,6 +24,7 @@ import io.rondo.dfs.namespace.core.NamespaceRecord.NodeChanged;
 import io.rondo.dfs.namespace.core.NamespaceRecord.NodeForgotten;
 import io.rondo.dfs.namespace.core.NamespaceRecord.NodeLost;
 import io.rondo.dfs.namespace.core.NamespaceRecord.OrphansFound;
+import io.rondo.dfs.namespace.core.NamespaceRecord.OutputListed;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Prepared;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Published;
 import io.rondo.dfs.namespace.core.NamespaceRecord.QuotaSet;
@@ -49,6 +50,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -80,7 +82,7 @@ final class NamespaceState {
     /** How many records the journal has had, skipped ones included. */
     final UndoValue<Long> journaled = new UndoValue<>(log, 0L);
 
-    private final TransactionChanges transactionChanges;
+    final TransactionChanges transactionChanges;
 
     NamespaceState(NamespaceSettings settings) {
         this.endedTransactions = new RecentMap<>(log, settings.endedTransactions());
@@ -182,6 +184,7 @@ final class NamespaceState {
                 .on(OrphansFound.class, (state, found) -> state.deleteOrders.addChunks(found.chunks()));
         changes.on(Reserved.class, (state, reserved) -> state.transactionChanges.reserve(reserved))
                 .on(Prepared.class, (state, prepared) -> state.transactionChanges.prepare(prepared))
+                .on(OutputListed.class, (state, listed) -> state.transactionChanges.list(listed))
                 .on(Published.class, (state, published) -> state.transactionChanges.publish(published))
                 .on(Finished.class, (state, finished) -> state.transactionChanges.finish(finished))
                 .on(SkippedRemoved.class, (state, removed) -> state.transactionChanges.removeSkipped(removed));
@@ -229,6 +232,8 @@ final class NamespaceState {
             return made.first();
         } else if (record instanceof Published published) {
             return published.first();
+        } else if (record instanceof Prepared prepared) {
+            return prepared.number();
         }
         return record instanceof Unsealed unsealed ? unsealed.first() : 0;
     }
@@ -329,7 +334,17 @@ final class NamespaceState {
     void remove(Inode inode, long time, int atOnce) {
         removedTrees.add(tree.ancestors(inode.number()), inode, atOnce == ALL ? Long.MAX_VALUE : atOnce);
         tree.detach(inode, time);
-        unsealing.keepOnly(tree::has);
+        dropUnusedParts();
+    }
+
+    void dropUnusedParts() {
+        unsealing.keepOnly(number -> tree.has(number) || adding(number).isPresent());
+    }
+
+    /** The transaction that has yet to publish the manifest with this key. */
+    Optional<Transaction> adding(long number) {
+        return transactions.matching(each -> each.adding(number).isPresent()).stream()
+                .findFirst();
     }
 
     private void unseal(Unsealed done) {
@@ -349,6 +364,7 @@ final class NamespaceState {
             transactionChanges.noteEnded(transaction.id());
             chunkRetention.transactionOver(transaction.id());
         }
+        dropUnusedParts();
     }
 
     /** Called for delete orders that no node has yet to carry out. */

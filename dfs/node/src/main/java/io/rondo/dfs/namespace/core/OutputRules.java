@@ -98,11 +98,20 @@ final class OutputRules {
         if (present.isEmpty()) {
             return;
         }
+        if (output.kept().any() && present.get().directory()) {
+            if (present.get() instanceof SealedDirectory sealed) {
+                throw new NeedsUnsealing(
+                        sealed); // at the reservation, so that one that is too large fails no finished job
+            }
+            return;
+        }
         if (!output.overwrite() || !present.get().directory()) {
             throw RondoException.user(
                     "output-exists",
-                    "The output rondo:" + path + " exists already and nothing in it was touched. Choose"
-                            + " another, remove it, or give --overwrite.");
+                    "The output rondo:" + path + " exists already and nothing in it was touched. "
+                            + (present.get().directory()
+                                    ? "Choose another, remove it, or give --overwrite."
+                                    : "It is a file: choose another, or remove it."));
         }
         SnapshotRules.requireNoneBelow(tree, present.get(), path.toString());
     }

@@ -104,6 +104,21 @@ final class Permissions {
                 check(user, new NamespaceRequest.Delete("", output.path(), true));
             }
             check(user, new NamespaceRequest.MakeDirectories("", output.path(), user.user()));
+            if (output.kept().any()) {
+                check(user, new NamespaceRequest.CheckAccess(output.path(), WRITE | EXECUTE));
+            }
+        }
+    }
+
+    /** Throws {@code access-denied} unless the user could make these changes by hand. */
+    void checkAddition(UserIdentity user, Addition addition) {
+        for (Addition.Entries entries : addition.entries()) {
+            for (Inode file : entries.removed()) {
+                check(user, new NamespaceRequest.Delete("", entries.pathOf(file).toString(), false));
+            }
+            if (!entries.added().isEmpty()) {
+                check(user, new NamespaceRequest.CheckAccess(entries.path().toString(), WRITE | EXECUTE));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.namespace.core.NamespaceCommand.ManifestRead;
+import io.rondo.dfs.namespace.core.NamespaceRecord.OutputListed;
 import io.rondo.dfs.namespace.core.NamespaceRecord.SealedPart;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Unsealed;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Opens sealed directories. The first change inside one gives each of its files an inode. The namespace leader has the
@@ -47,7 +49,10 @@ final class SealedRules {
     }
 
     CommandResult<NamespaceRecord, NamespaceEffect> open(SealedDirectory directory, long now) {
-        String path = state.tree.path(directory.number());
+        // An output that is being added to a directory is not in the tree.
+        String path = state.tree.has(directory.number())
+                ? state.tree.path(directory.number())
+                : "The new part of " + directory.name();
         long bytes = directory.manifest().stream().mapToLong(ChunkRef::length).sum();
         long names = (long) directory.files() + directory.directories();
         if (names > MAX_FILES || bytes > MAX_BYTES) {
@@ -85,10 +90,16 @@ final class SealedRules {
 
     /** Replies {@link NamespaceReply.Done} with false if this part is not the next one that is needed. */
     CommandResult<NamespaceRecord, NamespaceEffect> unseal(ManifestRead read, long now) {
-        boolean isNext = state.tree.has(read.directory())
-                && state.tree.byNumber(read.directory()) instanceof SealedDirectory sealed
-                && sealed.manifest().equals(read.manifest())
-                && (read.index() == 0 || read.index() == state.unsealing.count(read.directory()));
+        Optional<Transaction> adding = state.adding(read.directory());
+        boolean isNeeded = adding.isPresent()
+                ? adding.get()
+                        .adding(read.directory())
+                        .filter(vote -> !vote.listed() && vote.manifest().equals(read.manifest()))
+                        .isPresent()
+                : state.tree.has(read.directory())
+                        && state.tree.byNumber(read.directory()) instanceof SealedDirectory sealed
+                        && sealed.manifest().equals(read.manifest());
+        boolean isNext = isNeeded && (read.index() == 0 || read.index() == state.unsealing.count(read.directory()));
         if (!isNext) {
             return CommandResult.reply(new NamespaceReply.Done(false));
         }
@@ -97,7 +108,10 @@ final class SealedRules {
         requested.put(read.directory(), now);
         if (read.index() == read.parts() - 1) {
             requested.remove(read.directory());
-            records.add(new Unsealed(read.directory(), state.tree.nextNumber()));
+            records.add(
+                    adding.isPresent()
+                            ? new OutputListed(adding.get().id(), read.directory())
+                            : new Unsealed(read.directory(), state.tree.nextNumber()));
         }
         return CommandResult.of(records, List.of(), new NamespaceReply.Done(true));
     }

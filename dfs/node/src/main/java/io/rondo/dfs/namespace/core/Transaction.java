@@ -55,11 +55,29 @@ record Transaction(
         return new Transaction(id, outputs, prepared, published, finished, owner, now);
     }
 
-    /** The vote of an output. */
-    record PreparedOutput(String path, List<ChunkRef> manifest, int files, long bytes, int directories) {
+    /**
+     * The vote of an output.
+     *
+     * @param number for an output that adds to a directory: the key of its manifest in {@link Unsealing}, which no inode
+     *     has; else 0
+     * @param listed whether all parts of that manifest are journaled
+     */
+    record PreparedOutput(
+            String path, List<ChunkRef> manifest, int files, long bytes, int directories, long number, boolean listed) {
         StorePath place() {
             return StorePath.known(path);
         }
+
+        PreparedOutput asListed() {
+            return new PreparedOutput(path, manifest, files, bytes, directories, number, true);
+        }
+    }
+
+    /** The vote whose manifest has this key, while it may still be published. */
+    Optional<PreparedOutput> adding(long number) {
+        return prepared.stream()
+                .filter(vote -> !published && !finished && vote.number() == number)
+                .findFirst();
     }
 
     List<StorePath> places() {

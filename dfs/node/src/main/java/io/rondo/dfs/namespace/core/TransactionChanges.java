@@ -3,13 +3,17 @@ package io.rondo.dfs.namespace.core;
 import io.rondo.base.text.Excerpt;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Finished;
+import io.rondo.dfs.namespace.core.NamespaceRecord.OutputListed;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Prepared;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Published;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Reserved;
 import io.rondo.dfs.namespace.core.NamespaceRecord.SkippedRemoved;
 import io.rondo.dfs.namespace.core.Transaction.PreparedOutput;
 import io.rondo.dfs.protocol.NamespaceReply.ManifestRef;
+import io.rondo.dfs.protocol.NamespaceRequest.Target;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Applies the records of jobs' commits to the state. */
 final class TransactionChanges {
@@ -45,7 +49,19 @@ final class TransactionChanges {
                         prepared.manifest(),
                         prepared.files(),
                         prepared.bytes(),
-                        prepared.directories())));
+                        prepared.directories(),
+                        prepared.number(),
+                        false)));
+        if (prepared.number() != 0) {
+            state.tree.withNumbersFrom(prepared.number(), state.tree::takeNumber);
+            state.dropUnusedParts();
+        }
+    }
+
+    void list(OutputListed listed) {
+        Transaction transaction = transaction(listed.transaction());
+        state.transactions.put(transaction.with(
+                transaction.adding(listed.number()).orElseThrow().asListed()));
     }
 
     void publish(Published published) {
@@ -54,35 +70,120 @@ final class TransactionChanges {
             throw new IllegalStateException("the transaction " + transaction.id() + " was published before");
         }
         state.tree.withNumbersFrom(
-                published.first(), () -> transaction.places().forEach(path -> publish(transaction, path, published)));
+                published.first(),
+                () -> transaction.outputs().forEach(output -> publish(transaction, output, published)));
         state.transactions.put(transaction.asPublished());
+        state.dropUnusedParts();
     }
 
-    private void publish(Transaction transaction, StorePath path, Published published) {
+    private void publish(Transaction transaction, Target output, Published published) {
         long time = published.time();
         NamespaceTree tree = state.tree;
-        tree.inode(path).ifPresent(old -> replace(old, time, published.atOnce()));
+        StorePath path = StorePath.known(output.path());
         PreparedOutput vote = transaction.vote(path).orElseThrow();
-        String owner = transaction.owner();
-        DirectoryInode parent = tree.makeDirectories(path.parent(), owner, time);
-        SealedDirectory sealed = new SealedDirectory(
-                tree.takeNumber(),
-                path.name(),
+        Optional<Inode> present = tree.inode(path);
+        if (present.isPresent() && output.kept().any()) {
+            add(addition(transaction, output, time, tree::takeNumber), published);
+            state.chunkRetention.added(vote.manifest(), transaction.id());
+            return;
+        }
+        present.ifPresent(old -> replace(old, time, published.atOnce()));
+        DirectoryInode parent = tree.makeDirectories(path.parent(), transaction.owner(), time);
+        tree.attach(sealed(transaction, vote, tree.takeNumber(), parent, time), parent.number(), time);
+    }
+
+    /** @param above gives the group */
+    private SealedDirectory sealed(Transaction transaction, PreparedOutput vote, long number, Inode above, long time) {
+        return new SealedDirectory(
+                number,
+                vote.place().name(),
                 new InodeAttributes(
-                        owner,
-                        parent.attributes().group(),
+                        transaction.owner(),
+                        above.attributes().group(),
                         InodeAttributes.DIRECTORY_MODE,
                         state.nodes.replication(),
                         SEALED_CHUNK),
                 time,
                 time,
-                tree.snapshots().historyOfNew(),
+                state.tree.snapshots().historyOfNew(),
                 transaction.id(),
                 vote.manifest(),
                 vote.files(),
                 vote.bytes(),
                 vote.directories());
-        tree.attach(sealed, parent.number(), time);
+    }
+
+    /**
+     * What a prepared output changes in the directory that is in its place. Changes nothing but {@code numbers}. Throws
+     * {@link NeedsUnsealing} until the journal has the files of the output, and those of the directories that change.
+     */
+    Addition addition(Transaction transaction, Target output, long time, LongSupplier numbers) {
+        StorePath path = StorePath.known(output.path());
+        Inode present = state.tree.inode(path).orElseThrow();
+        PreparedOutput vote = transaction.vote(path).orElseThrow();
+        SealedDirectory written = sealed(transaction, vote, vote.number(), present, time);
+        if (!vote.listed()) {
+            throw new NeedsUnsealing(written);
+        }
+        return Addition.of(path, present, state.unsealing.written(written, numbers), output.kept());
+    }
+
+    private void add(Addition addition, Published published) {
+        long time = published.time();
+        Addition.Entries top = addition.entries().get(0);
+        for (Addition.Entries entries : addition.entries()) {
+            List<Inode> removed = entries.removed();
+            // A last job's _SUCCESS alone is not worth a place in the trash.
+            if (removed.stream().allMatch(Addition::isSuccess) || !state.tree.canMake(TRASH)) {
+                removed.forEach(file -> state.remove(file, time, published.atOnce()));
+            } else {
+                long trash = trashFor(top, entries.path(), published);
+                removed.forEach(file -> state.tree.move(file, trash, file.name(), time));
+            }
+            entries.added()
+                    .forEach(inode ->
+                            state.tree.attach(inode, entries.directory().number(), time));
+        }
+    }
+
+    /**
+     * Makes the directory in the trash for the files of a partition. Its path is as if the whole output had been
+     * replaced, and each directory on it has the owner and mode of its original.
+     */
+    private long trashFor(Addition.Entries output, StorePath partition, Published published) {
+        long time = published.time();
+        Inode original = output.directory();
+        DirectoryInode copy = copyIn(
+                state.tree.makeDirectories(TRASH, "rondo", time),
+                nameInTrash(original, original.number() + "-" + published.first(), time),
+                original,
+                time);
+        for (String name : partition
+                .names()
+                .subList(output.path().names().size(), partition.names().size())) {
+            original = ((DirectoryInode) original).child(name);
+            copy = copyIn(copy, name, original, time);
+        }
+        return copy.number();
+    }
+
+    private DirectoryInode copyIn(DirectoryInode parent, String name, Inode original, long time) {
+        if (parent.child(name) instanceof DirectoryInode made) {
+            return made;
+        }
+        DirectoryInode copy = DirectoryInode.empty(
+                state.tree.takeNumber(),
+                name,
+                original.attributes(),
+                time,
+                state.tree.snapshots().historyOfNew());
+        state.tree.attach(copy, parent.number(), time);
+        return copy;
+    }
+
+    /** @param unique tells apart what is replaced within a millisecond */
+    private static String nameInTrash(Inode old, String unique, long time) {
+        return Excerpt.beginning(time + "-" + unique + "-" + old.name(), MAX_IN_TRASH);
     }
 
     /**
@@ -95,8 +196,7 @@ final class TransactionChanges {
             return;
         }
         DirectoryInode trash = state.tree.makeDirectories(TRASH, "rondo", time);
-        String name = time + "-" + old.number() + "-" + old.name();
-        state.tree.move(old, trash.number(), Excerpt.beginning(name, MAX_IN_TRASH), time);
+        state.tree.move(old, trash.number(), nameInTrash(old, String.valueOf(old.number()), time), time);
     }
 
     /** Also notes a transaction that is not known: its reservation may be delayed. */
@@ -107,6 +207,7 @@ final class TransactionChanges {
             return;
         }
         state.transactions.put(transaction(known.id()).asFinished());
+        state.dropUnusedParts();
         if (!known.held()) {
             deleteLeftovers(known);
         }

@@ -12,6 +12,8 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.NamespaceRequest.Target;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The store's part in a job's commit: reserve, prepare, publish, finish. Each step can be repeated. */
 final class TransactionRules {
@@ -45,7 +47,7 @@ final class TransactionRules {
             throw over(reserve.transaction());
         }
         List<Target> outputs = reserve.outputs().stream()
-                .map(output -> new Target(outputs().place(output).toString(), output.overwrite()))
+                .map(output -> new Target(outputs().place(output).toString(), output.overwrite(), output.kept()))
                 .toList();
         outputs().require(outputs, reserve.owner());
         outputs().requireNotReserved(outputs);
@@ -96,14 +98,22 @@ final class TransactionRules {
             throw RondoException.user("not-reserved", path + " is not an output of " + transaction.id() + ".");
         }
         outputs().require(transaction.outputs(), transaction.owner());
-        requireQuota(prepare, path);
+        boolean adds = transaction
+                .outputs()
+                .get(transaction.places().indexOf(path))
+                .kept()
+                .any();
+        if (!adds || state.tree.inode(path).isEmpty()) {
+            requireQuota(prepare, path);
+        }
         return done(new Prepared(
                 prepare.transaction(),
                 path.toString(),
                 prepare.manifest(),
                 prepare.files(),
                 prepare.bytes(),
-                prepare.directories()));
+                prepare.directories(),
+                adds ? state.tree.nextNumber() : 0));
     }
 
     /** Quotas are checked here and not at the publication, so that a prepared output can be published. */
@@ -116,6 +126,31 @@ final class TransactionRules {
         Quotas.require(state.tree, above, old == null ? output : output.minus(old.totals()));
     }
 
+    /** What a transaction would change in existing directories if it were published now. Empty unless it can be. */
+    List<Addition> additions(String id) {
+        Transaction transaction = state.transactions.get(id);
+        return unpublishedOutputs(id).stream()
+                .filter(output -> output.kept().any() && transaction.ready())
+                .filter(output ->
+                        state.tree.inode(StorePath.known(output.path())).isPresent())
+                .map(output -> state.transactionChanges.addition(transaction, output, 0, () -> 0))
+                .toList();
+    }
+
+    /** Which files an addition replaces is known only at its publication, which can still refuse: it is the decision. */
+    private void requireQuota(Addition addition) {
+        Map<Long, SubtreeTotals> growth = new TreeMap<>();
+        for (Addition.Entries entries : addition.entries()) {
+            SubtreeTotals more = entries.growth();
+            growth.merge(entries.directory().number(), more, SubtreeTotals::plus);
+            for (DirectoryInode above : state.tree.ancestors(entries.directory().number())) {
+                growth.merge(above.number(), more, SubtreeTotals::plus);
+            }
+        }
+        growth.forEach((directory, more) ->
+                Quotas.require(state.tree, List.of((DirectoryInode) state.tree.byNumber(directory)), more));
+    }
+
     CommandResult<NamespaceRecord, NamespaceEffect> publish(NamespaceRequest.Publish publish, long now) {
         Transaction known = state.transactions.get(publish.transaction());
         if (known != null && known.published()) {
@@ -126,6 +161,7 @@ final class TransactionRules {
             throw RondoException.user("not-prepared", "Not all outputs of " + transaction.id() + " are prepared.");
         }
         outputs().require(transaction.outputs(), transaction.owner()); // after the decision it is too late to refuse
+        additions(transaction.id()).forEach(this::requireQuota);
         return CommandResult.guarded(
                 List.of(new Published(publish.transaction(), now, state.tree.nextNumber(), RemovedTrees.BATCH_SIZE)),
                 List.of(),

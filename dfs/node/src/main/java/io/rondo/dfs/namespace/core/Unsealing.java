@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
-/** The parts of manifests that were journaled for sealed directories that are being opened. */
+/** The parts of manifests that were journaled for sealed directories that are being opened, and for outputs that are being added to a directory. */
 final class Unsealing {
     /** How many bytes of a manifest are decoded at a time. */
     private static final int PIECE = 1 << 20;
@@ -69,7 +69,17 @@ final class Unsealing {
      * Returns the directory with an inode for each file. All snapshots that contain the directory contain these files.
      */
     DirectoryInode open(SealedDirectory sealed, LongSupplier numbers) {
-        Contents contents = contents(parts.remove(sealed.number()).bytes());
+        return directory(sealed, parts.remove(sealed.number()), LocationHistory.ALWAYS, numbers);
+    }
+
+    /** Returns a job's output with an inode for each file, which no snapshot contains. The parts stay. */
+    DirectoryInode written(SealedDirectory output, LongSupplier numbers) {
+        return directory(output, parts.get(output.number()), output.history(), numbers);
+    }
+
+    private static DirectoryInode directory(
+            SealedDirectory sealed, Parts manifest, LocationHistory history, LongSupplier numbers) {
+        Contents contents = contents(manifest.bytes());
         InodeAttributes before = sealed.attributes();
         DirectoryInode empty = new DirectoryInode(
                 sealed.number(),
@@ -85,7 +95,7 @@ final class Unsealing {
                 LongestPath.NONE);
         InodeAttributes ofFiles = new InodeAttributes(
                 before.owner(), before.group(), InodeAttributes.FILE_MODE, before.replication(), before.chunkSize());
-        return contents.fill(empty, ofFiles, numbers);
+        return contents.fill(empty, ofFiles, history, numbers);
     }
 
     private static Contents contents(List<byte[]> parts) {
@@ -120,7 +130,8 @@ final class Unsealing {
                     names.get(names.size() - 1), new PackedFile(file.length(), PackedChunks.pack(file.chunks(), "")));
         }
 
-        DirectoryInode fill(DirectoryInode directory, InodeAttributes ofFiles, LongSupplier numbers) {
+        DirectoryInode fill(
+                DirectoryInode directory, InodeAttributes ofFiles, LocationHistory history, LongSupplier numbers) {
             TreeMap<String, Inode> children = new TreeMap<>();
             while (!files.isEmpty()) { // each is released when its inode is made
                 Map.Entry<String, PackedFile> next = files.pollFirstEntry();
@@ -130,7 +141,7 @@ final class Unsealing {
                         ofFiles,
                         directory.modified(),
                         directory.accessed(),
-                        LocationHistory.ALWAYS,
+                        history,
                         2, // opened once, and closed
                         next.getValue().length(),
                         next.getValue().chunks(),
@@ -140,12 +151,8 @@ final class Unsealing {
             }
             directories.forEach((name, contents) -> {
                 DirectoryInode empty = DirectoryInode.empty(
-                        numbers.getAsLong(),
-                        name,
-                        directory.attributes(),
-                        directory.modified(),
-                        LocationHistory.ALWAYS);
-                children.put(name, contents.fill(empty, ofFiles, numbers));
+                        numbers.getAsLong(), name, directory.attributes(), directory.modified(), history);
+                children.put(name, contents.fill(empty, ofFiles, history, numbers));
             });
             return directory.withChildren(List.copyOf(children.values()));
         }

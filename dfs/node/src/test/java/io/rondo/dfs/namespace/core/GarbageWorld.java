@@ -5,6 +5,7 @@ import io.rondo.base.leader.CommandResult;
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.Manifest;
@@ -449,18 +450,20 @@ final class GarbageWorld {
     /** A job always ends, since its master is recovered if it dies. Attempts that were given up may still write. */
     private void job(String id) {
         String output = directory() + "/out" + simulation.below(2);
-        boolean overwrite = simulation.onceIn(2);
+        Kept kept = simulation.onceIn(2) ? Kept.NONE : simulation.onceIn(2) ? Kept.ALL : Kept.OTHER_PARTITIONS;
+        boolean overwrite = !kept.any() && simulation.onceIn(2);
         step(
-                () -> ask(new NamespaceRequest.Reserve(id, List.of(new NamespaceRequest.Target(output, overwrite)))),
-                () -> commit(id, output));
+                () -> ask(new NamespaceRequest.Reserve(
+                        id, List.of(new NamespaceRequest.Target(output, overwrite, kept)))),
+                () -> commit(id, output, kept));
         simulation.between(3_000, 9_000, () -> quietly(new NamespaceRequest.Finish(id)));
     }
 
-    private void commit(String id, String output) {
+    private void commit(String id, String output, Kept kept) {
         List<SealedFile> files = new ArrayList<>();
         for (int i = simulation.below(3); i >= 0; i--) {
             ChunkRef chunk = put("t" + id, i);
-            files.add(new SealedFile("f" + i, 1, 1, List.of(chunk)));
+            files.add(new SealedFile(kept.any() ? (i == 0 ? "" : "p" + i + "/") + id : "f" + i, 1, 1, List.of(chunk)));
             // an attempt that was not chosen, perhaps after the job's end
             simulation.between(0, 12_000, () -> put("t" + id, 100));
         }
@@ -468,8 +471,23 @@ final class GarbageWorld {
         manifests.put(manifest.id(), new Manifest(files));
         step(
                 () -> ask(new NamespaceRequest.Prepare(id, output, List.of(manifest), files.size(), files.size())),
-                () -> step(
-                        () -> ask(new NamespaceRequest.Publish(id, new Guard(List.of()))), () -> changeInside(output)));
+                () -> publish(id, output));
+    }
+
+    /** Asks again while the leader reads a manifest, as a master does. */
+    private void publish(String id, String output) {
+        step(
+                () -> {
+                    try {
+                        ask(new NamespaceRequest.Publish(id, new Guard(List.of())));
+                    } catch (RondoException e) {
+                        if (e.code().equals("being-unsealed")) {
+                            publish(id, output);
+                        }
+                        throw e;
+                    }
+                },
+                () -> changeInside(output));
     }
 
     private void changeInside(String output) {

@@ -1,5 +1,7 @@
 package io.rondo.formats.avro;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
@@ -43,5 +45,10 @@ public record AvroEncoding(String compression) implements RowEncoding {
                     case "zstd" -> DataFileConstants.ZSTANDARD_CODEC;
                     default -> compression;
                 });
+    }
+
+    @Override
+    public String columns(InputFile file, FileSlice whole) throws IOException {
+        return AvroShape.of(file, whole).inWords();
     }
 }

@@ -1,8 +1,12 @@
 package io.rondo.formats.csv;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /** Writes records as CSV. */
 public record CsvEncoding(CsvOptions options) implements RowEncoding {
@@ -19,5 +23,17 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) {
         return new CsvLines(type, options, out);
+    }
+
+    @Override
+    public String columns(InputFile file, FileSlice whole) throws IOException {
+        if (!options.header()) {
+            return "";
+        }
+        CsvPreview head = CsvPreview.of(file, whole, "", 1);
+        List<String> first = head.header() || head.rows().isEmpty()
+                ? head.names()
+                : head.rows().get(0);
+        return String.join(String.valueOf(head.delimiter()), first);
     }
 }

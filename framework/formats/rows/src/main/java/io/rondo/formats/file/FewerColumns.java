@@ -1,6 +1,8 @@
 package io.rondo.formats.file;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.batch.Column;
 import java.io.IOException;
@@ -61,5 +63,10 @@ record FewerColumns(RowEncoding encoding, List<String> leftOut) implements RowEn
     @Override
     public RowEncoding compressed(String compression) {
         return new FewerColumns(encoding.compressed(compression), leftOut);
+    }
+
+    @Override
+    public String columns(InputFile file, FileSlice whole) throws IOException {
+        return encoding.columns(file, whole);
     }
 }

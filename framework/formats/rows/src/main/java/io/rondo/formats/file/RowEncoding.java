@@ -1,5 +1,7 @@
 package io.rondo.formats.file;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.batch.Column;
 import java.io.IOException;
@@ -47,6 +49,11 @@ public interface RowEncoding {
 
     /** Begins a file. The stream is buffered, and the caller flushes it. */
     Rows open(RowType<?> type, OutputStream out) throws IOException;
+
+    /** The columns of a file of this format, in words that are equal for files that fit together; empty if not known. */
+    default String columns(InputFile file, FileSlice whole) throws IOException {
+        return "";
+    }
 
     /** The compressions that the format applies within its files; none if it is text. */
     default List<String> compressions() {

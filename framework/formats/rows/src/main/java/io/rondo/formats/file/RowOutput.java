@@ -1,5 +1,7 @@
 package io.rondo.formats.file;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
@@ -7,14 +9,21 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.compress.DecompressedSlice;
+import io.rondo.plan.compress.Decompression;
+import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.io.ColumnCheck;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Writes values that are records, and drops the keys. */
-public final class RowOutput implements OutputFormat<Object, Record> {
+public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck {
     private final RowEncoding encoding;
     /** Null if the program does not show the class. The first record of each file then does. */
     private final RowType<?> declared;
@@ -76,6 +85,62 @@ public final class RowOutput implements OutputFormat<Object, Record> {
     @Override
     public boolean text() {
         return encoding.compressions().isEmpty();
+    }
+
+    /** Compares with a file without rows, so that both sides are seen by the same reader. */
+    @Override
+    public Optional<Difference> compareWith(InputFile file, FileSlice whole) throws IOException {
+        if (declared == null) {
+            return Optional.empty();
+        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        encoding.open(declared, out).finish();
+        byte[] empty = out.toByteArray();
+        try {
+            if (text() && beginsWith(file, whole, empty)) { // no dialect has to be guessed
+                return Optional.empty();
+            }
+            String written = encoding.columns(
+                    new InMemory(empty),
+                    new FileSlice("memory:/part" + suffix(), "", 0, empty.length, empty.length, List.of()));
+            String inFile = encoding.columns(new WatchedFile(encoding.format(), file, whole), whole);
+            return written.isEmpty() || inFile.isEmpty() || written.equalsIgnoreCase(inFile)
+                    ? Optional.empty()
+                    : Optional.of(new Difference(inFile, written));
+        } catch (UnreadableInput | BadValue unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean beginsWith(InputFile file, FileSlice whole, byte[] head) throws IOException {
+        Optional<Decompression> compression = Compressions.of(file, whole);
+        if (compression.isEmpty()) {
+            return Arrays.equals(FileStreams.bytes(file, 0, head.length), head);
+        }
+        try (InputFile text = new DecompressedSlice(compression.get(), new WatchedFile("text", file, whole), whole)) {
+            return Arrays.equals(FileStreams.bytes(text, 0, head.length), head);
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record InMemory(byte[] bytes) implements InputFile {
+        @Override
+        public long length() {
+            return bytes.length;
+        }
+
+        @Override
+        public int read(long position, byte[] target, int offset, int length) {
+            if (position >= bytes.length) {
+                return -1;
+            }
+            int count = (int) Math.min(length, bytes.length - position);
+            System.arraycopy(bytes, (int) position, target, offset, count);
+            return count;
+        }
+
+        @Override
+        public void close() {}
     }
 
     /** Batches need the class of their rows to be known. */

@@ -1,5 +1,7 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.parquet.write.RowGroupWriter;
 import io.rondo.formats.row.RowType;
@@ -34,5 +36,10 @@ public record ParquetEncoding(String compression, long rowGroupBytes) implements
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
         return new RowGroupWriter(type, compression, rowGroupBytes, out);
+    }
+
+    @Override
+    public String columns(InputFile file, FileSlice whole) throws IOException {
+        return ParquetShape.of(file).inWords();
     }
 }

@@ -75,7 +75,7 @@ public enum FileFormat {
 
     /** Whether the name is one that Rondo and Hadoop give to text, which has no header and no quotes. */
     static boolean isTextOutput(FileSlice slice) {
-        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?");
+        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{36,45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?");
     }
 
     private static boolean hasEvenTabs(List<String> lines) {

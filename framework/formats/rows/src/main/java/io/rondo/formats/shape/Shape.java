@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The Java type as which a column can be read. */
 public sealed interface Shape {
@@ -44,6 +45,26 @@ public sealed interface Shape {
     /** The same for values that may be null. */
     default Shape nullable() {
         return this;
+    }
+
+    /** The names and types, without what readers by name do not mind: the order of members, and whether nulls occur. */
+    default String inWords() {
+        if (this instanceof Scalar scalar) {
+            return scalar.nullable().type().getSimpleName();
+        } else if (this instanceof ListOf list) {
+            return "List<" + list.element.inWords() + ">";
+        } else if (this instanceof MapOf map) {
+            return "Map<" + map.key.inWords() + ", " + map.value.inWords() + ">";
+        } else if (this instanceof Struct struct) {
+            return struct.members.stream()
+                    .map(member -> member.name + " "
+                            + (member.shape instanceof Struct
+                                    ? "(" + member.shape.inWords() + ")"
+                                    : member.shape.inWords()))
+                    .sorted(String.CASE_INSENSITIVE_ORDER)
+                    .collect(Collectors.joining(", "));
+        }
+        return "?";
     }
 
     /** A shape that reads the values of both, as of two files or of the branches of a union. */

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.client.protocol;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.plan.io.Passwords;
@@ -216,8 +217,17 @@ public record JobSubmission(
     public record Artifact(String kind, String name, String sha256, long length, String uri) {}
 
     /** {@code uri} with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name. */
-    public record OutputTarget(String name, String uri, boolean overwrite) {
+    public record OutputTarget(String name, String uri, boolean overwrite, Kept kept) {
         private static final String SINK = "sink:";
+
+        public OutputTarget {
+            kept = Kept.orNone(kept);
+        }
+
+        /** An output that keeps nothing of what is in its place. */
+        public OutputTarget(String name, String uri, boolean overwrite) {
+            this(name, uri, overwrite, Kept.NONE);
+        }
 
         /** The output that goes to the sink with the name {@code sink}. */
         public static OutputTarget ofSink(String name, String sink) {

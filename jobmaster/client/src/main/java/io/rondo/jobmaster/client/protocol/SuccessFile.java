@@ -3,9 +3,11 @@ package io.rondo.jobmaster.client.protocol;
 import io.rondo.base.text.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The {@code _SUCCESS} file of an output: JSON with the job, its counters, and each file's length and checksum. */
@@ -14,8 +16,12 @@ public final class SuccessFile {
 
     private SuccessFile() {}
 
-    /** A part of the output. */
-    public record Part(String name, long length, int crc) {}
+    /** A part of the output. A kept file that another program has written has no checksum. */
+    public record Part(String name, long length, OptionalInt crc) {
+        public Part(String name, long length, int crc) {
+            this(name, length, OptionalInt.of(crc));
+        }
+    }
 
     /** Where the file is written to. */
     public interface Sink {
@@ -36,11 +42,14 @@ public final class SuccessFile {
         for (Part part : parts) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "%s\n    {\"name\": %s, \"length\": %d, \"crc32c\": \"%08x\"}",
+                    "%s\n    {\"name\": %s, \"length\": %d%s}",
                     comma,
                     Json.quote(part.name()),
                     part.length(),
-                    part.crc()));
+                    part.crc().isEmpty()
+                            ? ""
+                            : ", \"crc32c\": \""
+                                    + HexFormat.of().toHexDigits(part.crc().getAsInt()) + '"'));
             comma = ",";
         }
         lines.add("\n  ],\n  \"counters\": {");

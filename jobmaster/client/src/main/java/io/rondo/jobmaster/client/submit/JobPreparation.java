@@ -1,10 +1,12 @@
 package io.rondo.jobmaster.client.submit;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -104,7 +106,15 @@ public final class JobPreparation {
     private static OutputTarget target(PlannedOutput output) {
         return output.isSink()
                 ? OutputTarget.ofSink(output.name(), output.place())
-                : new OutputTarget(output.name(), output.place(), output.overwrite());
+                : new OutputTarget(output.name(), output.place(), output.overwrite(), kept(output.mode()));
+    }
+
+    private static Kept kept(SaveMode mode) {
+        return switch (mode) {
+            case ERROR_IF_EXISTS, OVERWRITE -> Kept.NONE;
+            case APPEND -> Kept.ALL;
+            case OVERWRITE_PARTITIONS -> Kept.OTHER_PARTITIONS;
+        };
     }
 
     private void requireWritable(OutputTarget output) {

@@ -1,0 +1,143 @@
+package io.rondo.dfs.namespace.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.leader.Guard;
+import io.rondo.dfs.model.ChunkId;
+import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.protocol.Manifest;
+import io.rondo.dfs.protocol.NamespaceReply;
+import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.dfs.protocol.NamespaceRequest.Target;
+import io.rondo.dfs.protocol.UserIdentity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Jobs that add to a directory. The leader is replaced, from its journal and its snapshot, after every request. */
+class AdditionTest {
+    private static final NamespaceSettings SETTINGS = new NamespaceSettings(3, 60_000);
+
+    private final List<NamespaceRecord> journal = new ArrayList<>();
+    private final Map<List<ChunkRef>, Manifest> manifests = new HashMap<>();
+    private NamespaceCore core = new NamespaceCore(1, SETTINGS);
+
+    private NamespaceReply ask(NamespaceRequest request) {
+        var decision = core.decide(request, 1_000);
+        NamespaceCores.take(core, decision, journal);
+        for (NamespaceEffect effect : decision.effects()) {
+            var read = (NamespaceEffect.ReadManifest) effect;
+            byte[] part = ManifestParts.of(Manifest.WIRE.encode(manifests.get(read.manifest())))
+                    .get(0);
+            var command = new NamespaceCommand.ManifestRead(read.directory(), read.manifest(), 0, 1, part);
+            NamespaceCores.take(core, core.decide(command, 1_000), journal);
+        }
+        NamespaceCore replayed = new NamespaceCore(1, SETTINGS);
+        NamespaceCores.replay(replayed, journal);
+        core = new NamespaceCore(1, SETTINGS);
+        NamespaceCores.restore(core, replayed);
+        return decision.effects().isEmpty() ? (NamespaceReply) decision.reply() : ask(request);
+    }
+
+    private void prepare(String job, Kept kept, String... names) {
+        ask(new NamespaceRequest.Reserve(job, List.of(new Target("/out", false, kept)), "ann"));
+        List<ChunkRef> manifest = List.of(new ChunkRef(new ChunkId("t" + job, 1, journal.size(), 1), 1, 1));
+        manifests.put(
+                manifest,
+                new Manifest(Stream.concat(Stream.of("_SUCCESS"), Stream.of(names))
+                        .map(name -> new SealedFile(name, 0, 0, List.of()))
+                        .toList()));
+        ask(new NamespaceRequest.Prepare(job, "/out", manifest, names.length + 1, 0));
+    }
+
+    private static NamespaceRequest publish(String job) {
+        return new NamespaceRequest.Publish(job, new Guard(List.of()), "ann");
+    }
+
+    private void run(String job, Kept kept, String... names) {
+        prepare(job, kept, names);
+        ask(publish(job));
+        ask(publish(job));
+        ask(new NamespaceRequest.Finish(job));
+        assertEquals(0, core.state().unsealing.parts().size());
+    }
+
+    private List<String> files(String path) {
+        List<String> found = new ArrayList<>();
+        for (var entry :
+                ((NamespaceReply.Listing) ask(new NamespaceRequest.ListDirectory(path, "", false))).entries()) {
+            String name = entry.status().path().substring(path.length() + 1);
+            if (entry.status().directory()) {
+                files(entry.status().path()).forEach(below -> found.add(name + "/" + below));
+            } else {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
+    private void assertRefused(String code, NamespaceRequest request) {
+        assertEquals(
+                code, assertThrows(RondoException.class, () -> ask(request)).code());
+    }
+
+    @Test
+    void onlyTheWrittenPartitionsAreReplacedAndSnapshotsAndTrashKeepThem() {
+        run("a", Kept.ALL, "d=1/a", "d=2/a", "d=2/h=1/a");
+        ask(new NamespaceRequest.TakeSnapshot("s", "/out", "s"));
+        run("b", Kept.ALL, "d=2/b");
+        run("c", Kept.OTHER_PARTITIONS, "d=2/c", "d=3/c");
+        assertEquals(List.of("_SUCCESS", "d=1/a", "d=2/c", "d=2/h=1/a", "d=3/c"), files("/out"));
+        assertEquals(
+                List.of("d=2/a", "d=2/b"),
+                files("/.rondo/trash").stream()
+                        .map(path -> path.substring(path.indexOf('/') + 1))
+                        .toList());
+        assertEquals(4, ((NamespaceReply.Summary) ask(new NamespaceRequest.Summarize("/out/.snapshot/s"))).files());
+    }
+
+    @Test
+    void theLastPreparationCountsAndSoDoesWhatOthersAddAfterIt() {
+        run("a", Kept.NONE, "a");
+        prepare("b", Kept.ALL, "lost");
+        prepare("b", Kept.ALL, "b");
+        ask(new NamespaceRequest.Create("c", "/out/late", false, "bob", 3, 64));
+        ask(publish("b"));
+        assertEquals(List.of("_SUCCESS", "a", "b", "late"), files("/out"));
+    }
+
+    @Test
+    void quotasCountWhatIsAddedLessWhatIsReplaced() {
+        run("a", Kept.NONE, "d=1/a");
+        ask(new NamespaceRequest.SetQuota("/out/d=1", 2, -1, "q"));
+        run("b", Kept.OTHER_PARTITIONS, "d=1/b");
+        prepare("c", Kept.ALL, "d=1/c");
+        assertRefused("name-quota-exceeded", publish("c"));
+        ask(new NamespaceRequest.Finish("c"));
+        assertEquals(0, core.state().unsealing.parts().size());
+        assertEquals(List.of("_SUCCESS", "d=1/b"), files("/out"));
+    }
+
+    @Test
+    void aPartitionOfAnotherUserOrAFileInItsPlaceRefusesTheDecision() {
+        run("a", Kept.NONE, "d=1/a");
+        prepare("b", Kept.ALL, "d=2/b");
+        ask(new NamespaceRequest.Create("c", "/out/d=2", false, "bob", 3, 64));
+        assertRefused("output-unusable", publish("b"));
+        ask(new NamespaceRequest.Delete("d", "/out/d=2", false));
+        ask(new NamespaceRequest.MakeDirectories("m", "/out/d=2", "bob"));
+        var asAnn = new NamespaceRequest.AsJob(
+                "b", new NamespaceRequest.AsUser(new UserIdentity("ann", List.of()), publish("b")));
+        assertRefused("access-denied", asAnn);
+        ask(new NamespaceRequest.Delete("e", "/out/d=2", true));
+        ask(asAnn);
+        assertEquals(List.of("_SUCCESS", "d=1/a", "d=2/b"), files("/out"));
+    }
+}
