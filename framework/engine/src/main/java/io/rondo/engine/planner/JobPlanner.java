@@ -14,6 +14,8 @@ import io.rondo.plan.codec.NoCodecException;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.ConnectorFailure;
+import io.rondo.plan.io.Participant;
 import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.reject.RejectLines;
 import io.rondo.plan.stage.JobLimits;
@@ -334,7 +336,25 @@ public final class JobPlanner {
             writable.accept(target);
             targets.add(target);
         }
+        if (checksOutputs) {
+            checkSinks(plan);
+        }
         return targets;
+    }
+
+    private void checkSinks(JobPlan plan) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
+            Participant.check(plan);
+        } catch (ConnectorFailure e) {
+            throw new RondoException(ErrorKind.USER, "output-unusable", "Cannot write " + e.getMessage(), e);
+        } catch (LinkageError e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "output-unusable",
+                    "Cannot write to a sink: " + MissingClass.advice(e).orElseGet(e::toString),
+                    e);
+        }
     }
 
     private void requireOutputStorage(String uri) {

@@ -1,6 +1,5 @@
 package io.rondo.plan.io;
 
-import io.rondo.api.io.RecordWriter;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.graph.StepTypes;
@@ -40,6 +39,11 @@ final class DirectoryBuffer implements Closeable {
     /** Null until the buffer is full. */
     private FileChannel file;
 
+    /** Takes the records of a directory. */
+    interface Target {
+        void write(Object key, Object value) throws IOException;
+    }
+
     /** @param paths gives the path for a directory's name */
     DirectoryBuffer(StepTypes types, Path scratch, UnaryOperator<String> paths) {
         this.paths = paths;
@@ -62,7 +66,7 @@ final class DirectoryBuffer implements Closeable {
     private Directory newDirectory(String name) {
         if (directories.size() == MAX_DIRECTORIES) {
             throw new RefusedDirectory("A task writes to more than " + MAX_DIRECTORIES
-                    + " directories. Name fewer, or group the records by their directory first, with more reducers.");
+                    + " directories or partitions. Name fewer, or group the records by their directory first, with more reducers.");
         }
         return new Directory(paths.apply(name));
     }
@@ -137,7 +141,7 @@ final class DirectoryBuffer implements Closeable {
         }
 
         /** Writes the records in the order in which they were added. */
-        void copyTo(RecordWriter<Object, Object> writer, Runnable progress) throws IOException {
+        void copyTo(Target writer, Runnable progress) throws IOException {
             record Block(long position, int length) {}
             Deque<Block> blocks = new ArrayDeque<>();
             for (long at = lastBlock; at >= 0; ) {
@@ -153,7 +157,7 @@ final class DirectoryBuffer implements Closeable {
             progress.run();
         }
 
-        private void copy(byte[] bytes, int length, RecordWriter<Object, Object> writer) throws IOException {
+        private void copy(byte[] bytes, int length, Target writer) throws IOException {
             for (ByteInput in = new ByteInput().reset(bytes, 0, length); in.remaining() > 0; ) {
                 writer.write(keys.read(in), values.read(in));
             }

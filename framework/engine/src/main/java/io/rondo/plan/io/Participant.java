@@ -3,7 +3,10 @@ package io.rondo.plan.io;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
+import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
+import io.rondo.plan.graph.InputPlan;
+import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.graph.JobPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -47,6 +50,19 @@ public final class Participant {
             }
         }
         return List.copyOf(groups.values());
+    }
+
+    /** Lets each sink of a plan {@linkplain Sink#check refuse} the job. */
+    public static void check(JobPlan plan) {
+        List<Origin<?, ?>> inputs =
+                plan.inputs().stream().<Origin<?, ?>>map(InputPlan::origin).toList();
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            output.sink()
+                    .ifPresent(sink -> ConnectorFailure.calling(sink.name(), () -> {
+                        sink.check(inputs);
+                        return null;
+                    }));
+        }
     }
 
     /** Its places among the plan's outputs, ascending. */

@@ -149,7 +149,7 @@ public final class TaskOutputs implements Closeable {
         return new OpenOutput(emitter, Optional.empty(), () -> {
             for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
                 Part part = part(output, plan, directory.path() + "/");
-                directory.copyTo(part.writer, host::progress);
+                directory.copyTo(part.writer::write, host::progress);
                 release(part.writer, part.file);
             }
             release(buffer);
@@ -175,7 +175,7 @@ public final class TaskOutputs implements Closeable {
         return new Part(held(format.open(file)), file);
     }
 
-    private OpenOutput toSink(int output, OutputPlan<Object, Object> plan) {
+    private OpenOutput toSink(int output, OutputPlan<Object, Object> plan) throws IOException {
         Sink<Object, Object> sink = plan.sink().orElseThrow();
         Attempt attempt = new Attempt(
                 host.job(),
@@ -190,9 +190,38 @@ public final class TaskOutputs implements Closeable {
                 throw new ConnectorFailure(sink.name(), e);
             }
         };
-        return new OpenOutput(emitter, Optional.empty(), () -> {
+        OpenOutput direct = new OpenOutput(emitter, Optional.empty(), () -> {
             receipts.put(output, ConnectorFailure.calling(sink.name(), () -> Participant.checked(writer.prepare())));
             release(writer);
+        });
+        return writer instanceof PartitionedWriter<Object, Object> partitioned
+                ? byPartition(plan, partitioned, direct)
+                : direct;
+    }
+
+    private OpenOutput byPartition(
+            OutputPlan<Object, Object> plan, PartitionedWriter<Object, Object> writer, OpenOutput direct)
+            throws IOException {
+        String sink = plan.destination().name();
+        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch(), name -> name));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                buffer.add(ConnectorFailure.calling(sink, () -> writer.partitionOf(value)), key, value);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        };
+        return new OpenOutput(emitter, Optional.empty(), () -> {
+            for (DirectoryBuffer.Directory partition; (partition = buffer.take()) != null; ) {
+                String name = partition.path();
+                ConnectorFailure.calling(sink, () -> {
+                    writer.begin(name);
+                    return null;
+                });
+                partition.copyTo(direct.emitter::emit, host::progress);
+            }
+            release(buffer);
+            direct.end.close();
         });
     }
 

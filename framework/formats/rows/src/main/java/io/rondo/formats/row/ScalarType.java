@@ -103,6 +103,23 @@ public final class ScalarType implements ColumnType {
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
     }
 
+    private ScalarType(ScalarType other, int precision, int scale) {
+        this.declared = other.declared;
+        this.javaClass = other.javaClass;
+        this.kind = other.kind;
+        this.pattern = other.pattern;
+        this.isKey = other.isKey;
+        this.parser = other.parser;
+        this.typedParser = other.typedParser;
+        this.precision = precision;
+        this.scale = scale;
+    }
+
+    /** The same type with the digits of a table's column, in place of those of {@link Decimal}. */
+    public ScalarType withDigits(int precision, int scale) {
+        return new ScalarType(this, precision, scale);
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -2,16 +2,19 @@ package io.rondo.formats.parquet.write;
 
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.ValueText;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * A column of text, bytes or long decimals. Values are looked up in the dictionary as they come, by a String, so that a
@@ -27,6 +30,7 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     private final ScalarType type;
     private final boolean text;
+    private final int fixedBytes;
     /** The open page's values, unless it has their ids. */
     private final ByteOutput plain = new ByteOutput(64);
 
@@ -45,7 +49,8 @@ final class BinaryChunkWriter extends ChunkWriter {
     BinaryChunkWriter(Leaf leaf, PageCompressor compressor) {
         super(leaf, compressor);
         type = leaf.type();
-        text = type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.FORMATTED;
+        fixedBytes = leaf.field().fixedBytes();
+        text = fixedBytes == 0 && (type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.FORMATTED);
     }
 
     @Override
@@ -109,9 +114,22 @@ final class BinaryChunkWriter extends ChunkWriter {
     }
 
     private byte[] bytes(Object value) {
-        return type.kind() == ScalarType.Kind.BYTES
-                ? (byte[]) value
-                : type.unscaled(value).toByteArray();
+        if (value instanceof UUID uuid) {
+            return ByteBuffer.allocate(fixedBytes)
+                    .putLong(uuid.getMostSignificantBits())
+                    .putLong(uuid.getLeastSignificantBits())
+                    .array();
+        } else if (type.kind() == ScalarType.Kind.BYTES) {
+            return (byte[]) value;
+        }
+        byte[] shortest = type.unscaled(value).toByteArray();
+        if (shortest.length >= fixedBytes) {
+            return shortest;
+        }
+        byte[] padded = new byte[fixedBytes];
+        Arrays.fill(padded, (byte) (shortest[0] < 0 ? -1 : 0));
+        System.arraycopy(shortest, 0, padded, fixedBytes - shortest.length, shortest.length);
+        return padded;
     }
 
     private void append(Object value, ByteOutput out) {
@@ -120,6 +138,9 @@ final class BinaryChunkWriter extends ChunkWriter {
             ValueText.writeUnicode(ScalarType.format(value), out);
         } else {
             byte[] bytes = bytes(value);
+            if (fixedBytes > 0 && bytes.length != fixedBytes) {
+                throw new BadValue("there are " + bytes.length + " bytes, and the column takes exactly " + fixedBytes);
+            }
             out.write(bytes, 0, bytes.length);
         }
         endSized(out, start);
@@ -220,7 +241,7 @@ final class BinaryChunkWriter extends ChunkWriter {
         return compare(one, 0, one.length, other, 0, other.length);
     }
 
-    /** A decimal is in two's complement and as short as can be, so its sign and its length come before its bytes. */
+    /** A decimal is in two's complement and as short as can be or of a fixed length, so its sign and its length come before its bytes. */
     private int compare(byte[] one, int from, int length, byte[] other, int otherFrom, int otherLength) {
         if (!lexical()) {
             int bySize = Integer.compare(
@@ -252,7 +273,13 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     @Override
     void writePlain(ByteOutput page) {
-        page.write(plain.bytes, 0, plain.position);
+        if (fixedBytes == 0) {
+            page.write(plain.bytes, 0, plain.position);
+            return;
+        }
+        for (int at = Integer.BYTES; at < plain.position; at += Integer.BYTES + fixedBytes) {
+            page.write(plain.bytes, at, fixedBytes); // without the length before it
+        }
     }
 
     @Override

@@ -35,10 +35,29 @@ final class ChunkStatistics {
     }
 
     void addPage(byte[] least, byte[] greatest, int pageNulls) {
-        min = min == null || order.compare(least, min) < 0 ? least : min;
-        max = max == null || order.compare(greatest, max) > 0 ? greatest : max;
+        include(least, greatest);
         nulls += pageNulls;
         pages.add(new Page(lexical ? below(least) : least, lexical ? above(greatest) : greatest, pageNulls, false));
+    }
+
+    private void include(byte[] least, byte[] greatest) {
+        min = min == null || order.compare(least, min) < 0 ? least : min;
+        max = max == null || order.compare(greatest, max) > 0 ? greatest : max;
+    }
+
+    /** Adds a whole chunk, without its pages. */
+    void addChunk(ChunkStatistics chunk) {
+        if (chunk.min != null) {
+            include(chunk.min, chunk.max);
+        }
+        nulls += chunk.nulls;
+        hasNaN |= chunk.hasNaN;
+    }
+
+    ColumnMetrics metrics(Leaf leaf, long storedBytes, long entries) {
+        boolean repeated = leaf.maxRepetition() > 0;
+        return new ColumnMetrics(
+                leaf.field().id(), repeated, storedBytes, entries, nulls, hasNaN, hasNaN ? null : min, hasNaN ? null : max);
     }
 
     void addPageOfNulls(int pageNulls) {

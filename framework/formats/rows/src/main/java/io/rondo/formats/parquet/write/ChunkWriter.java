@@ -45,15 +45,20 @@ abstract class ChunkWriter implements Comparator<byte[]> {
     private FinishedPages pages;
     private ChunkStatistics statistics;
 
+    private ChunkStatistics fileStatistics;
+    private long fileBytes;
+    private long fileEntries;
+
     ChunkWriter(Leaf leaf, PageCompressor compressor) {
         this.leaf = leaf;
         this.compressor = compressor;
     }
 
     static ChunkWriter of(Leaf leaf, PageCompressor compressor) {
-        ChunkWriter writer = leaf.physical() == PhysicalType.BYTE_ARRAY
-                ? new BinaryChunkWriter(leaf, compressor)
-                : new NumberChunkWriter(leaf, compressor);
+        ChunkWriter writer = leaf.physical().isNumber()
+                ? new NumberChunkWriter(leaf, compressor)
+                : new BinaryChunkWriter(leaf, compressor);
+        writer.fileStatistics = new ChunkStatistics(writer, writer.lexical());
         writer.beginChunk();
         return writer;
     }
@@ -255,13 +260,24 @@ abstract class ChunkWriter implements Comparator<byte[]> {
             endDictionary();
         }
         WrittenChunk chunk = pages.writeTo(out, position, statistics);
+        if (leaf.field().id() != FileField.NO_ID) { // only tables ask, and bounds can be long
+            fileStatistics.addChunk(statistics);
+            fileBytes += chunk.storedBytes();
+            fileEntries += pages.entries();
+        }
         beginChunk();
         return chunk;
     }
 
+    /** Of the chunks that are written. */
+    final ColumnMetrics metrics() {
+        return fileStatistics.metrics(leaf, fileBytes, fileEntries);
+    }
+
+    /** Values of a fixed length get no dictionary, as in Spark's files, since some readers fail on one. */
     private void beginChunk() {
         firstRow = 0;
-        mode = leaf.physical() == PhysicalType.BOOLEAN ? Mode.PLAIN : Mode.TRIAL;
+        mode = leaf.physical() == PhysicalType.BOOLEAN || leaf.field().fixedBytes() > 0 ? Mode.PLAIN : Mode.TRIAL;
         pages = new FinishedPages(leaf, compressor);
         statistics = new ChunkStatistics(this, lexical());
     }

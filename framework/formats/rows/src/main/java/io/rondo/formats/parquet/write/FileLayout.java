@@ -39,6 +39,14 @@ final class FileLayout {
         rows += groupRows;
     }
 
+    long position() {
+        return position;
+    }
+
+    List<Long> groupStarts() {
+        return groups.stream().map(Group::start).toList();
+    }
+
     void finish() throws IOException {
         for (Group group : groups) {
             for (WrittenChunk chunk : group.chunks) {

@@ -48,6 +48,10 @@ final class FinishedPages {
         return storedBytes;
     }
 
+    long entries() {
+        return entries;
+    }
+
     /** @param count the number of values and nulls */
     void addData(ByteOutput content, int count, boolean ofIds, int firstRow) throws IOException {
         ThriftOutput details = new ThriftOutput()
@@ -123,7 +127,7 @@ final class FinishedPages {
         if (dictionary != null) {
             out.i64(11, start);
         }
-        out.struct(12, statistics.ofChunk(leaf.physical() != PhysicalType.BYTE_ARRAY));
+        out.struct(12, statistics.ofChunk(leaf.physical().isNumber()));
         out.list(13, ThriftOutput.STRUCT, dictionaries + kindsOfData);
         countPages(out, DICTIONARY_PAGE, PLAIN_DICTIONARY, dictionaries);
         countPages(out, DATA_PAGE, PLAIN_DICTIONARY, pagesOfIds);

@@ -10,8 +10,12 @@ import java.util.List;
  * @param maxDefinition how many parts of the path are optional or repeated
  * @param maxRepetition how many are repeated
  */
-record Leaf(List<String> path, ScalarType type, int maxDefinition, int maxRepetition) {
+record Leaf(List<String> path, FileField field, int maxDefinition, int maxRepetition) {
+    ScalarType type() {
+        return (ScalarType) field.type();
+    }
+
     PhysicalType physical() {
-        return PhysicalType.of(type);
+        return field.fixedBytes() > 0 ? PhysicalType.FIXED_LEN_BYTE_ARRAY : PhysicalType.of(type());
     }
 }

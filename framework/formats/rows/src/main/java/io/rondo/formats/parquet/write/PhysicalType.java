@@ -9,7 +9,8 @@ enum PhysicalType {
     INT64(2, Long.BYTES),
     FLOAT(4, Float.BYTES),
     DOUBLE(5, Double.BYTES),
-    BYTE_ARRAY(6, 0);
+    BYTE_ARRAY(6, 0),
+    FIXED_LEN_BYTE_ARRAY(7, 0);
 
     private static final int INT_DIGITS = 9;
     private static final int LONG_DIGITS = 18;
@@ -22,6 +23,10 @@ enum PhysicalType {
     PhysicalType(int code, int bytes) {
         this.code = code;
         this.bytes = bytes;
+    }
+
+    boolean isNumber() {
+        return bytes > 0;
     }
 
     static PhysicalType of(ScalarType type) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 
 /**
  * Collects rows by column, and writes them whenever they fill a row group. Pages and row groups end only at fixed rows
@@ -19,7 +20,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     /** Rows that compress to almost nothing would else make one group, which can be neither split nor skipped. */
     private static final int MAX_GROUP_ROWS = 1 << 20;
 
-    private final RowType<?> type;
+    private final List<FileField> schemaFields;
     private final long groupBytes;
     private final ChunkWriter[] columns;
     private final Shredder[] fields;
@@ -28,18 +29,23 @@ public final class RowGroupWriter implements RowEncoding.Rows {
 
     /** @param groupBytes the memory at which a row group is complete */
     public RowGroupWriter(RowType<?> type, String compression, long groupBytes, OutputStream out) throws IOException {
-        this.type = type;
+        this(type.javaClass().getSimpleName(), FileField.of(type), compression, groupBytes, out);
+    }
+
+    /** For the fields of a table. A nested record may be given as the array of its values. */
+    public RowGroupWriter(String name, List<FileField> schemaFields, String compression, long groupBytes, OutputStream out) throws IOException {
+        this.schemaFields = schemaFields;
         this.groupBytes = groupBytes;
-        Schema schema = new Schema(type);
+        Schema schema = new Schema(name, schemaFields);
         PageCompressor compressor = new PageCompressor(compression);
         columns = new ChunkWriter[schema.leaves.size()];
         for (int i = 0; i < columns.length; i++) {
             columns[i] = ChunkWriter.of(schema.leaves.get(i), compressor);
         }
         Iterator<ChunkWriter> inOrder = Arrays.asList(columns).iterator();
-        fields = new Shredder[type.fields().size()];
+        fields = new Shredder[schemaFields.size()];
         for (int i = 0; i < fields.length; i++) {
-            fields[i] = new Shredder(type.fields().get(i).type(), inOrder, 0);
+            fields[i] = new Shredder(schemaFields.get(i), inOrder, 0);
         }
         file = new FileLayout(schema, out);
     }
@@ -65,7 +71,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
             try {
                 add(fields[i], components[i], rows, from, first == null ? to : first.index());
             } catch (RefusedRow e) {
-                first = e.in(type.fields().get(i).name());
+                first = e.in(schemaFields.get(i).name());
             }
         }
         if (first != null) {
@@ -117,5 +123,20 @@ public final class RowGroupWriter implements RowEncoding.Rows {
             writeGroup();
         }
         file.finish();
+    }
+
+    /** The length of the row groups that are written. */
+    public long writtenBytes() {
+        return file.position();
+    }
+
+    /** Where each row group begins, once the file is finished. */
+    public List<Long> groupStarts() {
+        return file.groupStarts();
+    }
+
+    /** Of each column with an id, once the file is finished. */
+    public List<ColumnMetrics> metrics() {
+        return Arrays.stream(columns).map(ChunkWriter::metrics).toList();
     }
 }

@@ -1,18 +1,17 @@
 package io.rondo.formats.parquet.write;
 
-import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
-import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The schema of a record class: its elements in the order of the footer, and its columns. */
+/** The schema of a file: its elements in the order of the footer, and its columns. */
 final class Schema {
     private static final int REQUIRED = 0;
     private static final int OPTIONAL = 1;
     private static final int REPEATED = 2;
+    private static final int NONE = -1;
 
     /** What stored values mean. Each is written as a logical type, and as a converted type for older readers. */
     private enum Meaning {
@@ -24,7 +23,8 @@ final class Schema {
         TIME(7, 8),
         TIMESTAMP(8, 10),
         INT_8(10, 15),
-        INT_16(10, 16);
+        INT_16(10, 16),
+        UUID(14, NONE);
 
         final int logical;
         final int converted;
@@ -44,10 +44,6 @@ final class Schema {
                     longer, type, definition + (type == REQUIRED ? 0 : 1), repetition + (type == REPEATED ? 1 : 0));
         }
 
-        Place inner(String name, ColumnType type) {
-            return inner(name, type.nullable() ? OPTIONAL : REQUIRED);
-        }
-
         ThriftOutput describe(ThriftOutput element) {
             return element.i32(3, repetitionType).text(4, path.get(path.size() - 1));
         }
@@ -56,71 +52,77 @@ final class Schema {
     final List<byte[]> elements = new ArrayList<>();
     final List<Leaf> leaves = new ArrayList<>();
 
-    Schema(RowType<?> type) {
-        elements.add(new ThriftOutput()
-                .text(4, type.javaClass().getSimpleName())
-                .i32(5, type.fields().size())
-                .finish());
-        addFields(new Place(List.of(), REQUIRED, 0, 0), type);
+    Schema(String name, List<FileField> fields) {
+        elements.add(new ThriftOutput().text(4, name).i32(5, fields.size()).finish());
+        addAll(new Place(List.of(), REQUIRED, 0, 0), fields);
     }
 
-    private void addFields(Place place, RowType<?> type) {
-        for (RowType.Field field : type.fields()) {
-            add(place.inner(field.name(), field.type()), field.type());
+    private void addAll(Place outer, List<FileField> fields) {
+        for (FileField field : fields) {
+            Place place = outer.inner(field.name(), field.required() ? REQUIRED : OPTIONAL);
+            if (field.type() instanceof ScalarType scalar) {
+                addLeaf(place, field, scalar);
+            } else if (field.type() instanceof ListType) {
+                addRepeated(place, field, Meaning.LIST, "list");
+            } else if (field.type() instanceof MapType) {
+                addRepeated(place, field, Meaning.MAP, "key_value");
+            } else {
+                elements.add(finish(group(place, field.parts().size()), field, null));
+                addAll(place, field.parts());
+            }
         }
     }
 
-    private void add(Place place, ColumnType type) {
-        if (type instanceof ScalarType scalar) {
-            addLeaf(place, scalar);
-        } else if (type instanceof ListType list) {
-            Place each = addRepeated(place, Meaning.LIST, "list", 1);
-            add(each.inner("element", list.element()), list.element());
-        } else if (type instanceof MapType map) {
-            Place each = addRepeated(place, Meaning.MAP, "key_value", 2);
-            addLeaf(each.inner("key", REQUIRED), map.key());
-            add(each.inner("value", map.value()), map.value());
-        } else {
-            RowType<?> row = (RowType<?>) type;
-            elements.add(group(place, row.fields().size()).finish());
-            addFields(place, row);
-        }
-    }
-
-    private Place addRepeated(Place place, Meaning meaning, String name, int children) {
-        elements.add(annotate(group(place, 1), meaning, null).finish());
+    private void addRepeated(Place place, FileField field, Meaning meaning, String name) {
+        elements.add(finish(group(place, 1), field, meaning));
         Place each = place.inner(name, REPEATED);
-        elements.add(group(each, children).finish());
-        return each;
+        elements.add(group(each, field.parts().size()).finish());
+        addAll(each, field.parts());
     }
 
     private static ThriftOutput group(Place place, int children) {
         return place.describe(new ThriftOutput()).i32(5, children);
     }
 
-    private void addLeaf(Place place, ScalarType type) {
-        ThriftOutput element = place.describe(new ThriftOutput().i32(1, PhysicalType.of(type).code));
+    private void addLeaf(Place place, FileField field, ScalarType type) {
+        Leaf leaf = new Leaf(place.path, field, place.definition, place.repetition);
+        ThriftOutput element = new ThriftOutput().i32(1, leaf.physical().code);
+        if (field.fixedBytes() > 0) {
+            element.i32(2, field.fixedBytes());
+        }
         Meaning meaning =
                 switch (type.kind()) {
                     case BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES -> null;
                     case BYTE -> Meaning.INT_8;
                     case SHORT -> Meaning.INT_16;
                     case DECIMAL -> Meaning.DECIMAL;
-                    case STRING, FORMATTED -> Meaning.STRING;
+                    case STRING -> Meaning.STRING;
+                    case FORMATTED -> field.fixedBytes() > 0 ? Meaning.UUID : Meaning.STRING;
                     case DATE -> Meaning.DATE;
                     case TIME -> Meaning.TIME;
                     case INSTANT, LOCAL_DATE_TIME -> Meaning.TIMESTAMP;
                 };
-        elements.add((meaning == null ? element : annotate(element, meaning, type)).finish());
-        leaves.add(new Leaf(place.path, type, place.definition, place.repetition));
+        elements.add(finish(place.describe(element), field, meaning));
+        leaves.add(leaf);
+    }
+
+    /** @param meaning null if the values mean what their physical type says */
+    private static byte[] finish(ThriftOutput element, FileField field, Meaning meaning) {
+        ScalarType type = field.type() instanceof ScalarType scalar ? scalar : null;
+        if (meaning != null && meaning.converted != NONE) {
+            element.i32(6, meaning.converted);
+        }
+        if (meaning == Meaning.DECIMAL) {
+            element.i32(7, type.scale()).i32(8, type.precision());
+        }
+        if (field.id() != FileField.NO_ID) {
+            element.i32(9, field.id());
+        }
+        return (meaning == null ? element : annotate(element, meaning, type)).finish();
     }
 
     /** @param type null for a group */
     private static ThriftOutput annotate(ThriftOutput element, Meaning meaning, ScalarType type) {
-        element.i32(6, meaning.converted);
-        if (meaning == Meaning.DECIMAL) {
-            element.i32(7, type.scale()).i32(8, type.precision());
-        }
         element.begin(10).begin(meaning.logical);
         if (meaning == Meaning.DECIMAL) {
             element.i32(1, type.scale()).i32(2, type.precision());

@@ -20,6 +20,8 @@ final class Shredder {
     private final ColumnType type;
     /** The repetition level of all elements but the first, if this is a list or a map. */
     private final int depth;
+    /** What a value that is not null adds to the definition level. */
+    private final int presence;
 
     private final List<Shredder> parts = new ArrayList<>();
     /** Null unless the type is a scalar. */
@@ -29,18 +31,12 @@ final class Shredder {
      * @param columns gives the columns in the order of the {@link Schema}
      * @param lists the number of lists and maps around the type
      */
-    Shredder(ColumnType type, Iterator<ChunkWriter> columns, int lists) {
-        this.type = type;
+    Shredder(FileField field, Iterator<ChunkWriter> columns, int lists) {
+        this.type = field.type();
+        this.presence = field.required() ? 0 : 1;
         this.depth = lists + 1;
-        if (type instanceof ListType list) {
-            parts.add(new Shredder(list.element(), columns, depth));
-        } else if (type instanceof MapType map) {
-            parts.add(new Shredder(map.key(), columns, depth));
-            parts.add(new Shredder(map.value(), columns, depth));
-        } else if (type instanceof RowType<?> row) {
-            for (RowType.Field field : row.fields()) {
-                parts.add(new Shredder(field.type(), columns, lists));
-            }
+        for (FileField part : field.parts()) {
+            parts.add(new Shredder(part, columns, type instanceof RowType ? lists : depth));
         }
         this.column = parts.isEmpty() ? columns.next() : null;
     }
@@ -52,19 +48,19 @@ final class Shredder {
         } else if (column != null) {
             column.add(value, repetition);
         } else if (type instanceof RowType<?> row) {
-            addFields(row, value, repetition, definition + 1);
+            addFields(row, value, repetition, definition + presence);
         } else {
             addElements(
                     type instanceof ListType list ? list.elements(value) : ((Map<?, ?>) value).entrySet(),
                     repetition,
-                    definition + 1);
+                    definition + presence);
         }
     }
 
     private void addFields(RowType<?> row, Object record, int repetition, int definition) {
         for (int i = 0; i < parts.size(); i++) {
             try {
-                parts.get(i).add(row.get(record, i), repetition, definition);
+                parts.get(i).add(record instanceof Object[] values ? values[i] : row.get(record, i), repetition, definition);
             } catch (BadValue e) {
                 throw e.in(row.fields().get(i).name());
             }

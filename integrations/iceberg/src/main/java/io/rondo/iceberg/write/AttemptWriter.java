@@ -1,0 +1,183 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.formats.row.BadValue;
+import io.rondo.plan.io.PartitionedWriter;
+import java.io.Closeable;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.iceberg.Table;
+
+/**
+ * Writes the data files of one attempt, one after the other, and a list of them. It holds no connection to the catalog.
+ * Its receipt is empty if there was no row, and otherwise the table's UUID and the name of the list.
+ */
+class AttemptWriter<R> implements SinkWriter<Object, R> {
+    final ColumnMapping columns;
+
+    private final TableTarget target;
+    private final OpenFile.Format format;
+    private final JobFiles files;
+    private final UUID table;
+    private final UnaryOperator<Exception> worded;
+    /** Has a random part, since two sinks of a table number their tasks alike. */
+    private final String prefix;
+
+    private String partition = "";
+    private int begun;
+    private OpenFile file;
+    private DataOutputStream list;
+    /** A row may be half written after a failure, so the attempt must fail even if the program catches the exception. */
+    private Exception failure;
+
+    private boolean prepared;
+
+    AttemptWriter(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
+        this.target = target;
+        this.columns = target.columnsOf(table);
+        this.format = OpenFile.Format.of(table, columns);
+        this.files = JobFiles.data(table, attempt.job());
+        this.table = table.uuid();
+        this.worded = worded;
+        this.prefix = attempt.task() + "-" + attempt.number() + "-" + UUID.randomUUID();
+    }
+
+    @Override
+    public void write(Object key, R value) throws Exception {
+        requireIntact();
+        try {
+            Object[] values = (Object[]) columns.value().apply(checked(value));
+            if (file == null) {
+                file = new OpenFile(format, files, dataFile(begun++), partition);
+            }
+            file.write(values);
+            if (file.isFull()) {
+                finishFile();
+            }
+        } catch (IOException | RuntimeException e) {
+            throw failed(e);
+        }
+    }
+
+    final Object checked(Object value) {
+        if (!target.row().javaClass().isInstance(value)) {
+            throw new BadValue(
+                    value == null
+                            ? "it is null. Filter such values out"
+                            : "it is a " + value.getClass().getName() + ", and the sink takes " + target.row());
+        }
+        return value;
+    }
+
+    final Exception failed(Exception cause) {
+        failure = cause instanceof BadValue
+                ? new IllegalPlan("A row cannot be written: " + cause.getMessage() + ".")
+                : worded.apply(cause);
+        return failure;
+    }
+
+    private void requireIntact() throws Exception {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private String dataFile(int number) {
+        return prefix + "-" + number + ".parquet";
+    }
+
+    private String listFile() {
+        return "_attempt-" + prefix;
+    }
+
+    private void finishFile() throws IOException {
+        if (file != null) {
+            WrittenFile written = file.finish();
+            file = null;
+            if (list == null) {
+                list = new DataOutputStream(files.create(listFile()));
+            }
+            written.appendTo(list);
+        }
+    }
+
+    public void begin(String next) throws Exception {
+        requireIntact();
+        try {
+            finishFile();
+        } catch (IOException | RuntimeException e) {
+            throw failed(e);
+        }
+        partition = next;
+    }
+
+    /** Cleaning removes the reservation before it lists the files. So it will see these, or this sees that it is late. */
+    @Override
+    public String prepare() throws Exception {
+        requireIntact();
+        try {
+            finishFile();
+            if (list == null) {
+                return "";
+            }
+            WrittenFile.end(list);
+            list.close();
+            TableCommitter.requireReservation(files, target);
+        } catch (IOException | RuntimeException e) {
+            throw failed(e);
+        }
+        prepared = true;
+        return table + " " + listFile();
+    }
+
+    /** Removes the files unless they are prepared, since the job may have been cleaned already. */
+    @Override
+    public void close() throws IOException {
+        if (prepared || begun == 0) {
+            return;
+        }
+        Closeable removal = this::removeFiles;
+        Closeable openFile = file;
+        Closeable openList = list;
+        try (removal;
+                openFile;
+                openList) {
+            file = null;
+        } catch (RuntimeException e) {
+            throw new IOException(worded.apply(e).getMessage());
+        }
+    }
+
+    private void removeFiles() throws IOException {
+        files.delete(IntStream.range(0, begun).mapToObj(this::dataFile).toList());
+        files.delete(List.of(listFile()));
+        if (!files.has(target.reservation())) {
+            files.removeIfEmpty();
+        }
+    }
+
+    /** For a table with partitions. */
+    static final class ByPartition<R> extends AttemptWriter<R> implements PartitionedWriter<Object, R> {
+        private final Partitioner partitioner;
+
+        ByPartition(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
+            super(target, table, attempt, worded);
+            partitioner = new Partitioner(table.spec(), columns);
+        }
+
+        @Override
+        public String partitionOf(R value) throws Exception {
+            try {
+                return partitioner.of(checked(value));
+            } catch (BadValue e) {
+                throw failed(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.parquet.write.FileField;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * How a column of a table gets its values from a record. A struct's value is the array of its members' values.
+ *
+ * @param field the column in a file
+ * @param value gives the column's value for that of the component, or of the record around a member; throws {@link
+ *     BadValue}
+ * @param members of a struct, in the table's order, without those that a file can leave out
+ */
+record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMapping> members) {
+    /**
+     * The mapping of whole rows.
+     *
+     * @throws IllegalPlan if the record does not fit
+     */
+    static ColumnMapping of(RowType<?> row, Schema schema) {
+        try {
+            return struct(row, NestedField.required(0, "table", schema.asStruct()));
+        } catch (BadValue e) {
+            throw new IllegalPlan(
+                    "The record " + row.javaClass().getSimpleName() + " does not fit the table: " + e.getMessage() + ".");
+        }
+    }
+
+    private static ColumnMapping of(ColumnType from, NestedField to) {
+        ColumnMapping present;
+        if (from instanceof RowType<?> row && to.type().isStructType()) {
+            present = struct(row, to);
+        } else if (from instanceof ListType list && to.type().isListType()) {
+            present = list(list, to);
+        } else if (from instanceof MapType map && to.type().isMapType()) {
+            present = map(map, to);
+        } else if (from instanceof ScalarType scalar && !to.type().isNestedType()) {
+            ScalarType stored = stored(to);
+            present = scalar(to, stored, StoredScalars.conversion(scalar, stored).orElseThrow(() -> mismatch(from, to)));
+        } else {
+            throw mismatch(from, to);
+        }
+        boolean required = to.isRequired();
+        return present.with(value -> {
+            if (value == null && required) {
+                throw new BadValue("the value is null, and the table requires one");
+            }
+            return value == null ? null : present.value.apply(value);
+        });
+    }
+
+    private ColumnMapping with(UnaryOperator<Object> other) {
+        return new ColumnMapping(field, other, members);
+    }
+
+    private static BadValue mismatch(ColumnType from, NestedField to) {
+        String advice = StoredScalars.of(to.type())
+                .map(stored -> "Declare it as " + stored.javaClass().getSimpleName())
+                .orElse("Change the record or the table");
+        return new BadValue("the table has " + to.type() + ", and the record has " + from + ". " + advice);
+    }
+
+    private static ScalarType stored(NestedField column) {
+        return StoredScalars.of(column.type())
+                .orElseThrow(() -> new BadValue("Rondo cannot write the type " + column.type()));
+    }
+
+    private static ColumnMapping scalar(NestedField to, ScalarType stored, UnaryOperator<Object> value) {
+        int fixedBytes = StoredScalars.fixedBytes(to.type());
+        FileField field = new FileField(to.name(), stored, to.fieldId(), to.isRequired(), fixedBytes, List.of());
+        return new ColumnMapping(field, value, List.of());
+    }
+
+    private static FileField group(NestedField to, ColumnType type, List<ColumnMapping> parts) {
+        List<FileField> fields = parts.stream().map(ColumnMapping::field).toList();
+        return new FileField(to.name(), type, to.fieldId(), to.isRequired(), 0, fields);
+    }
+
+    private static ColumnMapping list(ListType from, NestedField to) {
+        ColumnMapping element = of(from.element(), to.type().asListType().fields().get(0));
+        return new ColumnMapping(
+                group(to, new ListType(List.class, element.field.type()), List.of(element)),
+                value -> {
+                    List<Object> elements = new ArrayList<>();
+                    from.elements(value).forEach(each -> elements.add(element.value.apply(each)));
+                    return elements;
+                },
+                List.of());
+    }
+
+    private static ColumnMapping map(MapType from, NestedField to) {
+        ColumnMapping keys = of(from.key(), to.type().asMapType().fields().get(0));
+        ColumnMapping values = of(from.value(), to.type().asMapType().fields().get(1));
+        return new ColumnMapping(
+                group(to, new MapType((ScalarType) keys.field.type(), values.field.type()), List.of(keys, values)),
+                value -> {
+                    Map<?, ?> given = (Map<?, ?>) value;
+                    Map<Object, Object> entries = new LinkedHashMap<>();
+                    for (Map.Entry<?, ?> entry : given.entrySet()) {
+                        entries.put(keys.value.apply(MapType.keyOf(entry)), values.value.apply(entry.getValue()));
+                    }
+                    if (entries.size() < given.size()) {
+                        throw new BadValue("two keys of a map are equal as " + to.type().asMapType().keyType());
+                    }
+                    return entries;
+                },
+                List.of());
+    }
+
+    private static ColumnMapping struct(RowType<?> row, NestedField to) {
+        Types.StructType struct = to.type().asStructType();
+        int[] components = components(row, struct);
+        List<ColumnMapping> members = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            NestedField column = struct.fields().get(i);
+            try {
+                if (components[i] >= 0) {
+                    members.add(member(row, components[i], column));
+                } else if (column.isRequired() || column.writeDefault() != null || column.initialDefault() != null) {
+                    members.add(byDefault(column));
+                }
+            } catch (BadValue e) {
+                throw e.in(column.name());
+            }
+        }
+        RowType<?> stored = RowType.untyped(members.stream()
+                .map(member -> new RowType.Field(member.field.name(), member.field.name(), member.field.type(), false))
+                .toList());
+        return new ColumnMapping(
+                group(to, stored, members),
+                record -> {
+                    Object[] values = new Object[members.size()];
+                    Arrays.setAll(values, i -> members.get(i).value.apply(record));
+                    return values;
+                },
+                members);
+    }
+
+    /** For each column the index of its component, or -1. */
+    private static int[] components(RowType<?> row, Types.StructType struct) {
+        int[] positions =
+                row.positionsIn(struct.fields().stream().map(NestedField::name).toList());
+        int[] components = new int[struct.fields().size()];
+        Arrays.fill(components, -1);
+        for (int i = 0; i < positions.length; i++) {
+            if (positions[i] < 0) {
+                throw new BadValue("there is no column " + row.fields().get(i).name() + " for " + row
+                        + ". Add it to the table, or remove the component");
+            }
+            components[positions[i]] = i;
+        }
+        return components;
+    }
+
+    private static ColumnMapping member(RowType<?> row, int component, NestedField column) {
+        ColumnMapping inner = of(row.fields().get(component).type(), column);
+        return inner.with(record -> {
+            try {
+                return inner.value.apply(row.get(record, component));
+            } catch (BadValue e) {
+                throw e.in(column.name());
+            }
+        });
+    }
+
+    /** Even a null is written, since a reader would fill an absent column with its initial default. */
+    private static ColumnMapping byDefault(NestedField column) {
+        if (column.isRequired() && column.writeDefault() == null) {
+            throw new BadValue("the table requires a value, and the record has no such component. Add one");
+        }
+        ScalarType stored = stored(column);
+        Object value =
+                column.writeDefault() == null ? null : StoredScalars.fromIceberg(column.type(), column.writeDefault());
+        return scalar(column, stored, record -> value);
+    }
+
+    /** Gives a record's value for the column with this id, which may lie within structs; null if files leave it out. */
+    UnaryOperator<Object> find(int id) {
+        for (ColumnMapping member : members) {
+            List<Integer> path = new ArrayList<>();
+            if (member.leadsTo(id, path)) {
+                return record -> {
+                    Object found = member.value.apply(record);
+                    for (int i = 0; i < path.size() && found != null; i++) {
+                        found = ((Object[]) found)[path.get(i)];
+                    }
+                    return found;
+                };
+            }
+        }
+        return record -> null;
+    }
+
+    private boolean leadsTo(int id, List<Integer> path) {
+        for (int i = 0; i < members.size(); i++) {
+            if (members.get(i).leadsTo(id, path)) {
+                path.add(0, i);
+                return true;
+            }
+        }
+        return field.id() == id;
+    }
+}

@@ -1,0 +1,92 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.iceberg.catalog.StorageIo;
+import io.rondo.plan.storage.BucketStorage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.io.PositionOutputStream;
+import org.apache.iceberg.util.LocationUtil;
+
+/** A directory within a table that only one job writes to. Its files are named relative to it. */
+record JobFiles(StorageIo storage, String directory) {
+    /** Holds the job's data files, and until it is cleaned its reservation and its lists of files. */
+    static JobFiles data(Table table, String job) {
+        String standard = LocationUtil.stripTrailingSlash(table.location()) + "/data";
+        String data = table.properties().getOrDefault(TableProperties.WRITE_DATA_LOCATION, standard);
+        return new JobFiles(StorageIo.of(table), LocationUtil.stripTrailingSlash(data) + "/" + job);
+    }
+
+    /** Holds the manifests of the job's snapshot. */
+    static JobFiles manifests(Table table, String job) {
+        return new JobFiles(
+                StorageIo.of(table), ((HasTableOperations) table).operations().metadataFileLocation(job));
+    }
+
+    String location(String name) {
+        return directory + "/" + name;
+    }
+
+    boolean has(String name) throws IOException {
+        return storage.stat(location(name)).isPresent();
+    }
+
+    /** The stream is buffered. */
+    PositionOutputStream create(String name) {
+        return storage.newOutputFile(location(name)).create();
+    }
+
+    InputStream open(String name) {
+        return storage.newInputFile(location(name)).newStream();
+    }
+
+    void write(String name, String text) throws IOException {
+        try (OutputStream out = create(name)) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    String read(String name) throws IOException {
+        try (InputStream in = open(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    List<String> names() throws IOException {
+        return storage.listTree(directory).stream()
+                .map(file -> file.substring(file.lastIndexOf('/') + 1))
+                .toList();
+    }
+
+    void delete(Collection<String> names) throws IOException {
+        if (storage.storage(directory) instanceof BucketStorage bucket) {
+            bucket.delete(names.stream().map(this::location).toList());
+        } else {
+            for (String name : names) {
+                storage.delete(location(name));
+            }
+        }
+    }
+
+    /** A large file is an upload until it is closed. */
+    void abortUploads() throws IOException {
+        if (storage.storage(directory) instanceof BucketStorage bucket) {
+            for (BucketStorage.Upload upload : bucket.uploadsIn(directory)) {
+                bucket.abort(upload);
+            }
+        }
+    }
+
+    /** Only for a job that is over, to which nothing of worth can be added meanwhile. */
+    void removeIfEmpty() throws IOException {
+        if (!(storage.storage(directory) instanceof BucketStorage) && names().isEmpty()) {
+            storage.delete(directory);
+        }
+    }
+}

@@ -1,0 +1,356 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Committer;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotUpdate;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.Transactions;
+import org.apache.iceberg.UpdateProperties;
+import org.apache.iceberg.exceptions.CommitFailedException;
+
+/**
+ * Commits what a job's sinks have written to one table, as one snapshot.
+ *
+ * <p>Prepare lists the chosen files in {@code _list-CALL}, and sets the property {@code rondo.job.JOB.CALL}. Publish adds
+ * them only if that property is there and {@code rondo.job.JOB.published} is not, and sets the latter in the same commit.
+ * The job's id in a snapshot could not do that, since snapshots expire. They are two properties because a REST catalog
+ * sets one without a condition, so a late copy of prepare's request could undo a changed value.
+ *
+ * <p>Clean removes the reservation first. Whoever has added something looks for the reservation afterwards, and takes
+ * it back if that is gone.
+ */
+public final class TableCommitter implements Committer {
+    /** The key of the job's id in its snapshot's summary, and the start of its properties. */
+    private static final String JOB = "rondo.job";
+
+    /** Begins the name of the file in which a call of reserve notes the table's UUID and snapshot, for an overwrite. */
+    private static final String START = "_start-";
+
+    /** The receipt of a job that makes no snapshot. */
+    private static final String NOTHING = "nothing";
+
+    private static final int MAX_TRIES = 30;
+    private static final int PAUSE_STEP_MILLIS = 40;
+
+    private final List<TableTarget> sinks;
+    private final TableTarget first;
+    private final String job;
+    private final long call;
+    private OpenCatalog catalog;
+
+    /** The receipt of prepare. It has the mode, since a changed program may finish the job. */
+    private record Prepared(long call, Mode mode, UUID table) {
+        static Prepared parse(String receipt) {
+            String[] words = receipt.split(" ", -1);
+            return new Prepared(Long.parseLong(words[0]), Mode.valueOf(words[1]), UUID.fromString(words[2]));
+        }
+
+        String receipt() {
+            return call + " " + mode.name() + " " + table;
+        }
+
+        String list() {
+            return "_list-" + call;
+        }
+    }
+
+    private interface Change {
+        void run(int tries) throws Exception;
+    }
+
+    /** @param sinks those of one table */
+    public TableCommitter(List<TableTarget> sinks, String job, long call) {
+        this.sinks = sinks;
+        this.first = sinks.get(0);
+        this.job = job;
+        this.call = call;
+    }
+
+    @Override
+    public void reserve() throws Exception {
+        if (sinks.stream().anyMatch(sink -> sink.mode() != first.mode())) {
+            throw new IllegalPlan("The job writes the table in two modes, and can change it only once. Choose one.");
+        }
+        Optional<TableTarget> creator =
+                sinks.stream().filter(sink -> sink.creation().isPresent()).findFirst();
+        step(creator.orElse(first), () -> {
+            reserve(creator.isPresent() ? creator.get().findOrCreate(catalog) : load());
+            return "";
+        });
+    }
+
+    private void reserve(Table table) throws Exception {
+        sinks.forEach(sink -> sink.fit(table));
+        JobFiles files = JobFiles.data(table, job);
+        List<String> own = new ArrayList<>();
+        for (TableTarget sink : sinks) {
+            own.add(sink.reservation());
+            if (!files.has(sink.reservation())) {
+                createReservation(files, sink.reservation());
+            }
+        }
+        if (files.names().stream().anyMatch(name -> name.startsWith(TableTarget.RESERVATION) && !own.contains(name))) {
+            throw new IllegalPlan("Another output of the job names the same table in another way. Make both from one"
+                    + " IcebergTable, or write the union of their records once.");
+        }
+        if (first.mode() != Mode.APPEND) {
+            Snapshot current = table.currentSnapshot();
+            files.write(START + call, table.uuid() + (current == null ? "" : " " + current.snapshotId()));
+            own.add(START + call);
+        }
+        if (ownSnapshot(load()).isPresent()) { // this call is late
+            files.delete(own);
+            files.removeIfEmpty();
+        }
+    }
+
+    private static void createReservation(JobFiles files, String name) throws IOException {
+        try {
+            files.write(name, "");
+        } catch (IOException | RuntimeException e) {
+            if (!files.has(name)) { // else another call has made it meanwhile
+                throw e;
+            }
+        }
+    }
+
+    static void requireReservation(JobFiles files, TableTarget sink) throws IOException {
+        if (!files.has(sink.reservation())) {
+            throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone. Either the job is over,"
+                    + " or the table was moved or replaced, or its orphan files were removed while the job ran.");
+        }
+    }
+
+    @Override
+    public String prepare(List<String> written) throws Exception {
+        List<String> receipts =
+                written.stream().filter(receipt -> !receipt.isEmpty()).toList();
+        return receipts.isEmpty() && first.mode() != Mode.OVERWRITE
+                ? NOTHING
+                : step(first, () -> prepare(load(), receipts).receipt());
+    }
+
+    private Prepared prepare(Table table, List<String> receipts) throws Exception {
+        JobFiles files = JobFiles.data(table, job);
+        requireReservation(files, first);
+        List<WrittenFile> chosen = new ArrayList<>();
+        for (String receipt : receipts) {
+            String[] words = receipt.split(" ", -1);
+            requireSame(table, UUID.fromString(words[0]));
+            chosen.addAll(WrittenFile.readAll(files.open(words[1])));
+        }
+        Publication publication = Publication.of(first.mode(), chosen, table, files);
+        if (first.mode() != Mode.APPEND) {
+            Overwrites.requireUnchanged(table, startOf(table, files), first.mode(), publication.files());
+        }
+        Prepared prepared = new Prepared(call, first.mode(), table.uuid());
+        try (DataOutputStream list = new DataOutputStream(files.create(prepared.list()))) {
+            for (WrittenFile file : chosen) {
+                file.appendTo(list);
+            }
+            WrittenFile.end(list);
+        }
+        untilNotOvertaken(
+                tries -> table.updateProperties().set(property(call), "prepared").commit());
+        if (!files.has(first.reservation())) { // this call is late
+            removeProperties(property(call)::equals);
+            files.delete(List.of(prepared.list()));
+            files.removeIfEmpty();
+            throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone.");
+        }
+        return prepared;
+    }
+
+    /** The snapshot that the last call of reserve saw, which is the one that succeeded. Null if there was none. */
+    private static Long startOf(Table table, JobFiles files) throws IOException {
+        long last = files.names().stream()
+                .filter(name -> name.startsWith(START))
+                .mapToLong(name -> Long.parseLong(name.substring(START.length())))
+                .max()
+                .orElse(0);
+        String[] words = files.read(START + last).split(" ", -1);
+        requireSame(table, UUID.fromString(words[0]));
+        return words.length > 1 ? Long.valueOf(words[1]) : null;
+    }
+
+    private static void requireSame(Table table, UUID written) {
+        if (!written.equals(table.uuid())) {
+            throw new IllegalPlan("The table was replaced by another of its name after the job had begun to write it.");
+        }
+    }
+
+    /** Whatever a commit throws, it may have taken effect, so only the table can tell. */
+    @Override
+    public void publish(String receipt) throws Exception {
+        if (receipt.equals(NOTHING)) {
+            return;
+        }
+        step(first, () -> {
+            untilNotOvertaken(tries -> {
+                try {
+                    publish(load(), Prepared.parse(receipt), call + "." + tries);
+                } catch (IOException | RuntimeException e) {
+                    Table now = load();
+                    if (!isPublished(now)) {
+                        throw e;
+                    }
+                    removeLostManifests(now);
+                }
+            });
+            return "";
+        });
+    }
+
+    /** @param tag begins the names of this try's manifests */
+    private void publish(Table table, Prepared prepared, String tag) throws IOException {
+        requireSame(table, prepared.table);
+        if (isPublished(table)) {
+            return;
+        } else if (!table.properties().containsKey(property(prepared.call))) {
+            throw new IllegalPlan("The table has lost its property " + property(prepared.call) + ", so it is not known"
+                    + " whether it has the job's rows. If it lacks them, set that property to 'prepared'.");
+        }
+        JobFiles files = JobFiles.data(table, job);
+        Publication publication =
+                Publication.of(prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, files);
+        String manifests = JobFiles.manifests(table, job).location(tag + "-");
+        Transaction change = Transactions.newTransaction(
+                table.name(), new OneTry(((HasTableOperations) table).operations(), manifests));
+        SnapshotUpdate<?> update = publication.addTo(change);
+        update.set(JOB, job);
+        update.validateWith(ancestors ->
+                change.table().properties().containsKey(property(prepared.call)) && !isPublished(change.table()));
+        update.commit();
+        change.updateProperties().set(publishedProperty(), tag).commit();
+        change.commitTransaction();
+    }
+
+    /** For a late call, whose manifests the cleaning may have missed. */
+    private void removeLostManifests(Table table) throws IOException {
+        JobFiles manifests = JobFiles.manifests(table, job);
+        Optional<String> winner = ownSnapshot(table).map(Snapshot::manifestListLocation);
+        if (winner.isPresent() && winner.get().startsWith(manifests.directory() + "/")) {
+            String name = winner.get().substring(manifests.directory().length() + 1);
+            keepOnly(manifests, name.substring(0, name.indexOf('-')));
+        }
+    }
+
+    private static void keepOnly(JobFiles manifests, String tag) throws IOException {
+        manifests.delete(manifests.names().stream()
+                .filter(name -> !name.startsWith(tag + "-"))
+                .toList());
+    }
+
+    private boolean isPublished(Table table) {
+        return table.properties().containsKey(publishedProperty()) || ownSnapshot(table).isPresent();
+    }
+
+    private Optional<Snapshot> ownSnapshot(Table table) {
+        return StreamSupport.stream(table.snapshots().spliterator(), false)
+                .filter(snapshot -> snapshot.summary() != null
+                        && job.equals(snapshot.summary().get(JOB)))
+                .findFirst();
+    }
+
+    @Override
+    public void clean(Optional<String> published) throws Exception {
+        Optional<Prepared> prepared =
+                published.filter(receipt -> !receipt.equals(NOTHING)).map(Prepared::parse);
+        step(first, () -> {
+            Optional<Table> table = first.find(catalog); // without it, the place of the files is not known
+            if (table.isPresent()) {
+                clean(table.get(), prepared);
+            }
+            return "";
+        });
+    }
+
+    private void clean(Table table, Optional<Prepared> published) throws Exception {
+        JobFiles files = JobFiles.data(table, job);
+        files.delete(sinks.stream().map(TableTarget::reservation).toList());
+        String winner = table.properties().get(publishedProperty());
+        if (winner != null) {
+            JobFiles manifests = JobFiles.manifests(table, job);
+            manifests.abortUploads();
+            keepOnly(manifests, winner);
+        }
+        removeProperties(key -> key.startsWith(JOB + "." + job + "."));
+        files.abortUploads();
+        Set<String> unwanted = new HashSet<>(files.names());
+        if (published.isEmpty()) {
+            files.delete(unwanted);
+        } else if (unwanted.remove(published.get().list())) { // else an earlier call has done all this
+            WrittenFile.readAll(files.open(published.get().list())).forEach(file -> unwanted.remove(file.name()));
+            files.delete(unwanted);
+            files.delete(List.of(published.get().list()));
+        }
+        files.removeIfEmpty();
+    }
+
+    private void removeProperties(Predicate<String> unwanted) throws Exception {
+        untilNotOvertaken(tries -> {
+            Table table = load();
+            List<String> keys =
+                    table.properties().keySet().stream().filter(unwanted).toList();
+            if (!keys.isEmpty()) {
+                UpdateProperties update = table.updateProperties();
+                keys.forEach(update::remove);
+                update.commit();
+            }
+        });
+    }
+
+    private String property(long preparingCall) {
+        return JOB + "." + job + "." + preparingCall;
+    }
+
+    /** Its value is the tag of the try that has succeeded. */
+    private String publishedProperty() {
+        return JOB + "." + job + ".published";
+    }
+
+    private Table load() throws Exception {
+        return catalog.load(first.address());
+    }
+
+    private static void untilNotOvertaken(Change change) throws Exception {
+        for (int tries = 1; ; tries++) {
+            try {
+                change.run(tries);
+                return;
+            } catch (CommitFailedException | OneTry.Overtaken e) {
+                if (tries == MAX_TRIES) {
+                    throw new IOException("Other writers came first in each of " + tries + " commits to the table.");
+                }
+                Thread.sleep(ThreadLocalRandom.current().nextInt(tries * PAUSE_STEP_MILLIS));
+            }
+        }
+    }
+
+    private String step(TableTarget connecting, Callable<String> work) throws Exception {
+        try (OpenCatalog open = connecting.connect()) {
+            catalog = open;
+            try {
+                return work.call();
+            } catch (RuntimeException e) {
+                throw open.worded(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.formats.row.RowType;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.catalog.TableAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.NoSuchNamespaceException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.jdbc.JdbcCatalog;
+
+/**
+ * What one sink writes, and where.
+ *
+ * @param creation present if a missing table is created; the terms of its partitioning
+ */
+public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optional<List<String>> creation) {
+    /** Begins the name of each file that stands for a sink's reservation. */
+    static final String RESERVATION = "_reserved-";
+
+    private static final int NEWEST_FORMAT = 3;
+
+    /** Has the record, so that a job can write records of two classes to one table. */
+    public String name() {
+        return address + " (" + row.javaClass().getSimpleName() + ")";
+    }
+
+    /** Equal for sinks that name one table alike. It may hold the secrets of a URL. */
+    public String group() {
+        Map<String, String> properties = new TreeMap<>();
+        address.catalog().properties().forEach((key, value) -> {
+            if (!address.catalog().secrets().contains(key)) {
+                properties.put(key, given(value));
+            }
+        });
+        return address + "\n" + address.catalog().uri() + "\n" + properties;
+    }
+
+    private static String given(Callable<String> constant) {
+        try {
+            return constant.call();
+        } catch (Exception e) {
+            throw new IllegalStateException("only a secret is fetched", e);
+        }
+    }
+
+    /** The file that exists from this sink's reservation until the job's cleaning begins. */
+    String reservation() {
+        return RESERVATION + UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** As {@link io.rondo.api.io.Sink#check}, given the tables that the job reads. */
+    public void check(List<TableAddress> inputs) throws Exception {
+        try (OpenCatalog catalog = connect()) {
+            try {
+                Optional<Table> table = creation.isPresent() ? find(catalog) : Optional.of(catalog.load(address));
+                if (table.isEmpty()) {
+                    checkCreation(catalog);
+                } else {
+                    fit(table.get());
+                    if (mode != Mode.APPEND) {
+                        Overwrites.requireNotRead(table.get(), inputs);
+                    }
+                }
+            } catch (RuntimeException e) {
+                throw catalog.worded(e);
+            }
+        }
+    }
+
+    /** A REST catalog tells the place of a table only by staging it, which some count as a change. */
+    private void checkCreation(OpenCatalog catalog) throws Exception {
+        Catalog.TableBuilder table = newTable(catalog);
+        if (catalog.catalog() instanceof JdbcCatalog) {
+            JobFiles.data(table.createTransaction().table(), "none").names();
+        }
+    }
+
+    OpenCatalog connect() throws Exception {
+        return creation.isPresent() ? OpenCatalog.toWrite(address.catalog()) : OpenCatalog.toRead(address.catalog());
+    }
+
+    Optional<Table> find(OpenCatalog catalog) {
+        try {
+            return Optional.of(catalog.catalog().loadTable(address.identifier()));
+        } catch (NoSuchTableException | NoSuchNamespaceException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Catalog.TableBuilder newTable(OpenCatalog catalog) {
+        Schema schema = NewTable.schema(row);
+        PartitionSpec spec = NewTable.partitioning(schema, creation.orElseThrow());
+        requirePartitions(spec);
+        return catalog.catalog().buildTable(address.identifier(), schema).withPartitionSpec(spec);
+    }
+
+    /** Catalogs differ in what they throw at the loser of a race, so what counts is that the table is there. */
+    Table findOrCreate(OpenCatalog catalog) {
+        return find(catalog).orElseGet(() -> {
+            try {
+                Catalog.TableBuilder table = newTable(catalog);
+                createNamespace(catalog, address.identifier().namespace());
+                return table.create();
+            } catch (RuntimeException e) {
+                return find(catalog).orElseThrow(() -> e);
+            }
+        });
+    }
+
+    private static void createNamespace(OpenCatalog catalog, Namespace namespace) {
+        if (namespace.isEmpty() || catalog.namespaces().namespaceExists(namespace)) {
+            return;
+        }
+        createNamespace(catalog, Namespace.of(Arrays.copyOf(namespace.levels(), namespace.length() - 1)));
+        try {
+            catalog.namespaces().createNamespace(namespace);
+        } catch (RuntimeException e) {
+            if (!(e instanceof AlreadyExistsException) && !catalog.namespaces().namespaceExists(namespace)) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * How the record's values become the table's.
+     *
+     * @throws IllegalPlan if the table cannot be written so
+     */
+    ColumnMapping columnsOf(Table table) {
+        int version = ((HasTableOperations) table).operations().current().formatVersion();
+        if (version > NEWEST_FORMAT) {
+            throw new IllegalPlan("The table has format version " + version + ", and Rondo writes versions 1 to "
+                    + NEWEST_FORMAT + ". Write it with another engine.");
+        } else if (table.properties().containsKey("encryption.key-id")) {
+            throw new IllegalPlan("The table is encrypted, which Rondo does not support. Write it with another engine.");
+        }
+        return ColumnMapping.of(row, table.schema());
+    }
+
+    /** Throws {@link IllegalPlan} for all that is known to fail the job before a row is written. */
+    void fit(Table table) {
+        new Partitioner(table.spec(), columnsOf(table));
+        List<String> terms = creation.orElse(List.of());
+        if (!terms.isEmpty() && !terms(NewTable.partitioning(table.schema(), terms)).equals(terms(table.spec()))) {
+            throw new IllegalPlan("The table exists, and is partitioned by " + described(table.spec()) + ", not by "
+                    + String.join(", ", terms) + ". Change the table, or the arguments of creatingTable.");
+        }
+        requirePartitions(table.spec());
+        if (mode == Mode.OVERWRITE_PARTITIONS) {
+            Overwrites.requireOnePartitioning(table, Set.of(table.spec().specId()));
+        }
+    }
+
+    private void requirePartitions(PartitionSpec spec) {
+        if (mode == Mode.OVERWRITE_PARTITIONS && spec.isUnpartitioned()) {
+            throw new IllegalPlan("The table has no partitions to overwrite. To replace all its rows, use overwrite.");
+        }
+    }
+
+    private static Set<String> terms(PartitionSpec spec) {
+        return spec.fields().stream()
+                .filter(field -> !field.transform().isVoid())
+                .map(field -> field.transform() + "(" + spec.schema().findColumnName(field.sourceId()) + ")")
+                .collect(Collectors.toSet());
+    }
+
+    private static String described(PartitionSpec spec) {
+        return spec.isUnpartitioned() ? "nothing" : terms(spec).stream().sorted().collect(Collectors.joining(", "));
+    }
+
+    public <R> SinkWriter<Object, R> open(Attempt attempt) throws Exception {
+        try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
+            Table table = catalog.load(address);
+            try {
+                return table.spec().isPartitioned()
+                        ? new AttemptWriter.ByPartition<>(this, table, attempt, catalog::worded)
+                        : new AttemptWriter<>(this, table, attempt, catalog::worded);
+            } catch (RuntimeException e) {
+                throw catalog.worded(e);
+            }
+        }
+    }
+}
