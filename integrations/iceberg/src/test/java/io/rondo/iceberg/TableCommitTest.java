@@ -110,7 +110,8 @@ class TableCommitTest {
         partitions("NL", null, "FR").run();
         assertTable(4, 2, "partitions");
         assertEquals(
-                1, Lake.files(lake.load("t"), Expressions.equal("country", "NL")).size());
+                1,
+                Lake.files(lake.load("t"), Expressions.equal("country", "NL")).size());
         overwrite("BE").run();
         assertTable(1, 3, "overwritten");
         overwrite().run();

@@ -140,7 +140,8 @@ class TableWritingTest {
     private Table create(String name, Map<String, String> properties, Types.NestedField... columns) {
         return lake.catalog
                 .catalog()
-                .createTable(TableIdentifier.of("db", name), new Schema(columns), PartitionSpec.unpartitioned(), properties);
+                .createTable(
+                        TableIdentifier.of("db", name), new Schema(columns), PartitionSpec.unpartitioned(), properties);
     }
 
     private static void assertRefused(String words, Executable action) {
@@ -186,8 +187,17 @@ class TableWritingTest {
     @Test
     void eachTransformLeadsToItsRows() throws Exception {
         List<String> terms = List.of(
-                "year(date)", "month(local)", "hours(at)", "bucket(4, count)", "truncate(3, text)",
-                "truncate(500, small)", "uuid", "place.zip", "flag", "time", "weight");
+                "year(date)",
+                "month(local)",
+                "hours(at)",
+                "bucket(4, count)",
+                "truncate(3, text)",
+                "truncate(500, small)",
+                "uuid",
+                "place.zip",
+                "flag",
+                "time",
+                "weight");
         new Job<>(lake.table("t").append(Everything.class).creatingTable(terms.toArray(String[]::new)), ROWS).run();
         List<Everything> all = read("t", Expressions.alwaysTrue(), Everything.class);
         all.sort(Comparator.comparing(Everything::id));
@@ -214,8 +224,9 @@ class TableWritingTest {
     void boundsCoverAllRowGroupsAndAreLeftOutAfterANaN() throws Exception {
         Map<String, String> small = Map.of("write.parquet.row-group-size-bytes", "1");
         create("t", small, required(1, "value", Types.DoubleType.get()));
-        List<Reading> rows = new ArrayList<>(
-                LongStream.range(0, 100).mapToObj(n -> new Reading(n * 37 % 100)).toList());
+        List<Reading> rows = new ArrayList<>(LongStream.range(0, 100)
+                .mapToObj(n -> new Reading(n * 37 % 100))
+                .toList());
         new Job<>(lake.table("t").append(Reading.class), rows).run();
         DataFile file = Lake.files(lake.load("t"), Expressions.alwaysTrue()).get(0);
         assertEquals(7, file.splitOffsets().size());
@@ -223,7 +234,10 @@ class TableWritingTest {
         assertEquals(List.of(), read("t", Expressions.isNaN("value"), Reading.class));
 
         rows.set(50, new Reading(Double.NaN));
-        lake.load("t").updateProperties().set("write.target-file-size-bytes", "10").commit();
+        lake.load("t")
+                .updateProperties()
+                .set("write.target-file-size-bytes", "10")
+                .commit();
         new Job<>(lake.table("t").overwrite(Reading.class), rows).run();
         assertEquals(7, Lake.files(lake.load("t"), Expressions.alwaysTrue()).size());
         assertEquals(rows.subList(48, 64), read("t", Expressions.isNaN("value"), Reading.class));
@@ -242,7 +256,11 @@ class TableWritingTest {
                 required(2, "parts", Types.ListType.ofRequired(3, Types.IntegerType.get())),
                 required(4, "ORDER_ID", Types.LongType.get()),
                 required(5, "price", Types.DecimalType.of(20, 2)),
-                required(6, "place", Types.StructType.of(required(7, "zip", Types.LongType.get()), optional(8, "city", Types.StringType.get()))),
+                required(
+                        6,
+                        "place",
+                        Types.StructType.of(
+                                required(7, "zip", Types.LongType.get()), optional(8, "city", Types.StringType.get()))),
                 Types.NestedField.required("source")
                         .withId(9)
                         .ofType(Types.StringType.get())
@@ -315,14 +333,23 @@ class TableWritingTest {
             IcebergTable table = Iceberg.jdbc(args.get(0), args.get(1)).table("db.t");
             Dataset<Long, Named> rows = plan.read(Range.of(60, 3))
                     .mapWithKey((id, nothing) -> new Named(id, "n" + (what.equals("fail") ? 1 / (59 - id) : id % 5)));
-            rows.write(what.equals("missing") ? table.append(Named.class) : table.append(Named.class).creatingTable("name"));
+            rows.write(
+                    what.equals("missing")
+                            ? table.append(Named.class)
+                            : table.append(Named.class).creatingTable("name"));
             Dataset<Long, Id> ids = rows.map(row -> new Id(row.id));
             switch (what) {
                 case "twice" -> ids.write(table.append(Id.class));
                 case "modes" -> ids.write(table.overwrite(Id.class));
                 case "alias" ->
-                    ids.write(Iceberg.jdbc(args.get(0) + "&cache_size=9", args.get(1)).table("db.t").append(Id.class));
-                default -> ids.write(Iceberg.jdbc(args.get(0), args.get(1)).table("db.ids").overwrite(Id.class).creatingTable());
+                    ids.write(Iceberg.jdbc(args.get(0) + "&cache_size=9", args.get(1))
+                            .table("db.t")
+                            .append(Id.class));
+                default ->
+                    ids.write(Iceberg.jdbc(args.get(0), args.get(1))
+                            .table("db.ids")
+                            .overwrite(Id.class)
+                            .creatingTable());
             }
         }
     }
@@ -331,14 +358,16 @@ class TableWritingTest {
     void aJobChangesEachOfItsTablesOnceOrNotAtAll() throws Exception {
         String uri = lake.address.uri();
         String warehouse = lake.address.warehouse();
-        try (Rondo rondo = Rondo.embedded(Map.of("rondo.run-directory", directory.resolve("runs").toString()))) {
+        try (Rondo rondo = Rondo.embedded(
+                Map.of("rondo.run-directory", directory.resolve("runs").toString()))) {
             JobFailed missing = assertThrows(JobFailed.class, () -> rondo.run(Load.class, uri, warehouse, "missing"));
             assertEquals("output-unusable", missing.code());
             rondo.run(Load.class, uri, warehouse, "two tables");
             rondo.run(Load.class, uri, warehouse, "twice");
             Map.of("fail", "by zero", "modes", "two modes", "alias", "in another way")
                     .forEach((what, words) -> {
-                        String message = assertThrows(JobFailed.class, () -> rondo.run(Load.class, uri, warehouse, what))
+                        String message = assertThrows(
+                                        JobFailed.class, () -> rondo.run(Load.class, uri, warehouse, what))
                                 .getMessage();
                         assertTrue(message.contains(words), message);
                     });

@@ -65,8 +65,9 @@ final class DirectoryBuffer implements Closeable {
 
     private Directory newDirectory(String name) {
         if (directories.size() == MAX_DIRECTORIES) {
-            throw new RefusedDirectory("A task writes to more than " + MAX_DIRECTORIES
-                    + " directories or partitions. Name fewer, or group the records by their directory first, with more reducers.");
+            throw new RefusedDirectory(
+                    "A task writes to more than " + MAX_DIRECTORIES
+                            + " directories or partitions. Name fewer, or group the records by their directory first, with more reducers.");
         }
         return new Directory(paths.apply(name));
     }

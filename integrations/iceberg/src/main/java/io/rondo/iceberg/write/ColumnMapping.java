@@ -36,8 +36,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
         try {
             return struct(row, NestedField.required(0, "table", schema.asStruct()));
         } catch (BadValue e) {
-            throw new IllegalPlan(
-                    "The record " + row.javaClass().getSimpleName() + " does not fit the table: " + e.getMessage() + ".");
+            throw new IllegalPlan("The record " + row.javaClass().getSimpleName() + " does not fit the table: "
+                    + e.getMessage() + ".");
         }
     }
 
@@ -51,7 +51,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
             present = map(map, to);
         } else if (from instanceof ScalarType scalar && !to.type().isNestedType()) {
             ScalarType stored = stored(to);
-            present = scalar(to, stored, StoredScalars.conversion(scalar, stored).orElseThrow(() -> mismatch(from, to)));
+            present =
+                    scalar(to, stored, StoredScalars.conversion(scalar, stored).orElseThrow(() -> mismatch(from, to)));
         } else {
             throw mismatch(from, to);
         }
@@ -92,7 +93,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
     }
 
     private static ColumnMapping list(ListType from, NestedField to) {
-        ColumnMapping element = of(from.element(), to.type().asListType().fields().get(0));
+        ColumnMapping element =
+                of(from.element(), to.type().asListType().fields().get(0));
         return new ColumnMapping(
                 group(to, new ListType(List.class, element.field.type()), List.of(element)),
                 value -> {
@@ -115,7 +117,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
                         entries.put(keys.value.apply(MapType.keyOf(entry)), values.value.apply(entry.getValue()));
                     }
                     if (entries.size() < given.size()) {
-                        throw new BadValue("two keys of a map are equal as " + to.type().asMapType().keyType());
+                        throw new BadValue("two keys of a map are equal as "
+                                + to.type().asMapType().keyType());
                     }
                     return entries;
                 },

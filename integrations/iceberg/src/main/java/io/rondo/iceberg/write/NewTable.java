@@ -56,7 +56,8 @@ final class NewTable {
                     ? Types.ListType.ofOptional(++lastId, element)
                     : Types.ListType.ofRequired(++lastId, element);
         } else if (type instanceof MapType map) {
-            return Types.MapType.ofOptional(++lastId, ++lastId, type(map.key(), path), type(map.value(), path));
+            int keyId = ++lastId;
+            return Types.MapType.ofOptional(keyId, ++lastId, type(map.key(), path), type(map.value(), path));
         }
         ScalarType scalar = (ScalarType) type;
         return switch (scalar.kind()) {

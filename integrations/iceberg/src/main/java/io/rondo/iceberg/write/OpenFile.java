@@ -66,7 +66,8 @@ final class OpenFile implements Closeable {
         this.name = name;
         this.partition = partition;
         this.batch = format.fields.stream()
-                .map(field -> Column.of(field.type() instanceof ScalarType scalar ? scalar.javaClass() : Object.class, 1))
+                .map(field ->
+                        Column.of(field.type() instanceof ScalarType scalar ? scalar.javaClass() : Object.class, 1))
                 .toArray(Column[]::new);
         this.out = files.create(name);
         this.writer = new RowGroupWriter("table", format.fields, format.compression, format.groupBytes, out);

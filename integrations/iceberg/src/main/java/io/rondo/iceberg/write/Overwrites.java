@@ -70,7 +70,8 @@ final class Overwrites {
 
     private static List<Snapshot> snapshotsAfter(Table table, Long start) {
         List<Snapshot> snapshots = new ArrayList<>();
-        Long id = table.currentSnapshot() == null ? null : table.currentSnapshot().snapshotId();
+        Long id =
+                table.currentSnapshot() == null ? null : table.currentSnapshot().snapshotId();
         while (!Objects.equals(id, start)) {
             Snapshot snapshot = id == null ? null : table.snapshot(id);
             if (snapshot == null) {

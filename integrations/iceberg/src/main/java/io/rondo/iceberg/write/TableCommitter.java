@@ -166,8 +166,8 @@ public final class TableCommitter implements Committer {
             }
             WrittenFile.end(list);
         }
-        untilNotOvertaken(
-                tries -> table.updateProperties().set(property(call), "prepared").commit());
+        untilNotOvertaken(tries ->
+                table.updateProperties().set(property(call), "prepared").commit());
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
             files.delete(List.of(prepared.list()));
@@ -258,7 +258,8 @@ public final class TableCommitter implements Committer {
     }
 
     private boolean isPublished(Table table) {
-        return table.properties().containsKey(publishedProperty()) || ownSnapshot(table).isPresent();
+        return table.properties().containsKey(publishedProperty())
+                || ownSnapshot(table).isPresent();
     }
 
     private Optional<Snapshot> ownSnapshot(Table table) {

@@ -151,7 +151,8 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
             throw new IllegalPlan("The table has format version " + version + ", and Rondo writes versions 1 to "
                     + NEWEST_FORMAT + ". Write it with another engine.");
         } else if (table.properties().containsKey("encryption.key-id")) {
-            throw new IllegalPlan("The table is encrypted, which Rondo does not support. Write it with another engine.");
+            throw new IllegalPlan(
+                    "The table is encrypted, which Rondo does not support. Write it with another engine.");
         }
         return ColumnMapping.of(row, table.schema());
     }
@@ -160,7 +161,8 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
     void fit(Table table) {
         new Partitioner(table.spec(), columnsOf(table));
         List<String> terms = creation.orElse(List.of());
-        if (!terms.isEmpty() && !terms(NewTable.partitioning(table.schema(), terms)).equals(terms(table.spec()))) {
+        if (!terms.isEmpty()
+                && !terms(NewTable.partitioning(table.schema(), terms)).equals(terms(table.spec()))) {
             throw new IllegalPlan("The table exists, and is partitioned by " + described(table.spec()) + ", not by "
                     + String.join(", ", terms) + ". Change the table, or the arguments of creatingTable.");
         }
@@ -184,7 +186,9 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
     }
 
     private static String described(PartitionSpec spec) {
-        return spec.isUnpartitioned() ? "nothing" : terms(spec).stream().sorted().collect(Collectors.joining(", "));
+        return spec.isUnpartitioned()
+                ? "nothing"
+                : terms(spec).stream().sorted().collect(Collectors.joining(", "));
     }
 
     public <R> SinkWriter<Object, R> open(Attempt attempt) throws Exception {

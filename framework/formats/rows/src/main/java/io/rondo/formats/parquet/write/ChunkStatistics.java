@@ -57,7 +57,14 @@ final class ChunkStatistics {
     ColumnMetrics metrics(Leaf leaf, long storedBytes, long entries) {
         boolean repeated = leaf.maxRepetition() > 0;
         return new ColumnMetrics(
-                leaf.field().id(), repeated, storedBytes, entries, nulls, hasNaN, hasNaN ? null : min, hasNaN ? null : max);
+                leaf.field().id(),
+                repeated,
+                storedBytes,
+                entries,
+                nulls,
+                hasNaN,
+                hasNaN ? null : min,
+                hasNaN ? null : max);
     }
 
     void addPageOfNulls(int pageNulls) {

@@ -33,7 +33,9 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     }
 
     /** For the fields of a table. A nested record may be given as the array of its values. */
-    public RowGroupWriter(String name, List<FileField> schemaFields, String compression, long groupBytes, OutputStream out) throws IOException {
+    public RowGroupWriter(
+            String name, List<FileField> schemaFields, String compression, long groupBytes, OutputStream out)
+            throws IOException {
         this.schemaFields = schemaFields;
         this.groupBytes = groupBytes;
         Schema schema = new Schema(name, schemaFields);

@@ -60,7 +60,11 @@ final class Shredder {
     private void addFields(RowType<?> row, Object record, int repetition, int definition) {
         for (int i = 0; i < parts.size(); i++) {
             try {
-                parts.get(i).add(record instanceof Object[] values ? values[i] : row.get(record, i), repetition, definition);
+                parts.get(i)
+                        .add(
+                                record instanceof Object[] values ? values[i] : row.get(record, i),
+                                repetition,
+                                definition);
             } catch (BadValue e) {
                 throw e.in(row.fields().get(i).name());
             }
