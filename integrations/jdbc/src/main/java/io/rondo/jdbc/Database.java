@@ -128,10 +128,8 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
                 return driver;
             }
         }
-        return SuppliedDrivers.of(url.forDriver())
-                .orElseThrow(
-                        () -> new IllegalPlan(
-                                "No JDBC driver of the job takes this URL. Check it, and give the driver's jar with --libjars."));
+        throw new IllegalPlan(
+                "No JDBC driver of the job takes this URL. Check it, and give the driver's jar with --libjars.");
     }
 
     /** Leaves out the causes, which may quote the URL too. */
