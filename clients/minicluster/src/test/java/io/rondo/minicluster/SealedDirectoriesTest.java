@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.client.FileStore;
@@ -13,12 +14,15 @@ import io.rondo.dfs.client.OutputTransactions;
 import io.rondo.dfs.client.OutputTransactions.Reservation;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.storage.RondoStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,6 +93,56 @@ class SealedDirectoriesTest {
         assertEquals("line 4", text("/moved/out/part-r-00004"));
         assertEquals(MANY - 1, store.directoryAdmin().summary("/moved").files());
         assertTrue(store.delete("/moved", true));
+    }
+
+    /** A job that adds to a directory unseals it, also while it or another job reads it. */
+    @Test
+    void aFileThatWasListedWhileItWasSealedOpensUntilItChanges() throws IOException {
+        publish("listed", "/listed/out", 5);
+        RondoStorage storage = new RondoStorage(store);
+        List<FileSlice> listed = new ArrayList<>();
+        for (int i = 0; i < 4; i++) { // as for files of several chunks, the identity names none
+            listed.addAll(storage.blocks(
+                    storage.stat("rondo:/listed/out/part-r-0000" + i).orElseThrow()));
+        }
+        try (FileStore.StoreOutput out = store.create("/listed/out/part-r-00001", true)) {
+            out.write("LINE 1".getBytes(StandardCharsets.US_ASCII), 0, 6);
+        }
+        store.append("/listed/out/part-r-00002").close();
+        storage.open(listed.get(0)).close();
+        assertEquals(
+                "file-changed",
+                assertThrows(RondoException.class, () -> storage.open(listed.get(1)))
+                        .code());
+        assertEquals(
+                "file-changed",
+                assertThrows(RondoException.class, () -> storage.open(listed.get(2)))
+                        .code());
+        store.delete("/listed/out", true);
+        publish("next", "/listed/out", 5);
+        store.delete("/listed/out/part-r-00000", false);
+        assertEquals(
+                "file-changed",
+                assertThrows(RondoException.class, () -> storage.open(listed.get(3)))
+                        .code());
+    }
+
+    @Test
+    void aJobAddsToManyFilesInOneChange() throws IOException {
+        publish("earlier", "/added", MANY);
+        OutputTransactions transactions = store.transactions();
+        transactions.reserve(
+                "later", System.getProperty("user.name"), List.of(new Reservation("/added", false, Kept.ALL)));
+        List<SealedFile> files = new ArrayList<>();
+        for (int i = 0; i < MANY; i++) { // so that the manifest has several parts
+            files.add(new SealedFile("part-" + UUID.randomUUID(), 0, 0, List.of()));
+        }
+        transactions.prepare("later", "/added", files);
+        assertEquals(MANY, store.directoryAdmin().summary("/added").files());
+        assertTrue(transactions.publish("later", "rondo", new Guard(List.of())));
+        transactions.finish("later");
+        assertEquals(2L * MANY, store.directoryAdmin().summary("/added").files());
+        assertEquals("line 4", text("/added/part-r-00004"));
     }
 
     @Test

@@ -6,8 +6,10 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.client.FileStore.ListedEntry;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
+import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.plan.storage.WritableStorage;
 import java.io.IOException;
@@ -74,8 +76,39 @@ public final class RondoStorage implements WritableStorage {
         String path = StoreUri.path(slice.uri());
         FileStore.StoreInput input = identity.chunks().isPresent()
                 ? store.open(path, identity.chunks().get())
-                : store.open(path, identity.inode(), identity.generation());
+                : openUnchanged(path, identity, slice.fileLength());
         return new Content(input, path, identity);
+    }
+
+    /** A file that was listed in a sealed directory gets an inode of its own when a job adds to that directory. */
+    private FileStore.StoreInput openUnchanged(String path, FileIdentity listed, long length) {
+        try {
+            return store.open(path, listed.inode(), listed.generation());
+        } catch (RondoException e) {
+            if (!e.code().equals("file-changed") || !liesBelow(StorePath.of(path), listed.inode())) {
+                throw e;
+            }
+            PathStatus now = store.listWithChunks(path).stream()
+                    .filter(file -> file.status().length() == length && isAsJobWroteIt(file, listed))
+                    .findAny()
+                    .orElseThrow(() -> e)
+                    .status();
+            return store.open(path, now.inode(), now.generation());
+        }
+    }
+
+    private boolean liesBelow(StorePath path, long directory) {
+        return !path.isRoot()
+                && (store.status(path.parent().toString())
+                                .filter(above -> above.inode() == directory)
+                                .isPresent()
+                        || liesBelow(path.parent(), directory));
+    }
+
+    private static boolean isAsJobWroteIt(ListedEntry file, FileIdentity listed) {
+        return file.status().generation() == listed.generation()
+                && file.chunks().stream()
+                        .allMatch(chunk -> chunk.id().writerId().startsWith("t"));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.Range;
 import io.rondo.api.Reject;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
@@ -48,6 +49,7 @@ final class SameResults implements Workflow {
         aPartitionMayBeLargerThanItsMemory(jobs);
         anOutputIsReplacedOnlyOnRequest(jobs);
         recordsGoToTheirDirectories(jobs);
+        partitionsAreAddedToAndReplaced(jobs);
         badRowsAreSetAside(jobs);
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("rondo:/out")));
         refused("unknown-scheme", jobs, plan -> rows(plan).write(Csv.rows("nothing:/out")));
@@ -145,6 +147,21 @@ final class SameResults implements Workflow {
     private static void recordsGoToTheirDirectories(Jobs jobs) throws Exception {
         jobs.run(plan -> rows(plan).map(Row::id).write(Text.table("viewfs:/data/divided"), id -> "id=" + id));
         require(List.of("1\t1"), jobs.collect(plan -> plan.read(Text.lines("divided/id=1"))));
+    }
+
+    private static void partitionsAreAddedToAndReplaced(Jobs jobs) throws Exception {
+        String days = "viewfs:/data/days";
+        PortableProgram both = plan -> rows(plan).write(Csv.rows(days), "id", Row::id);
+        jobs.mode(SaveMode.APPEND).run(both);
+        jobs.mode(SaveMode.APPEND).run(both);
+        jobs.mode(SaveMode.OVERWRITE_PARTITIONS)
+                .run(plan -> plan.read(Csv.rows(days + "/id=1", Row.class))
+                        .map(row -> new Row(row.id(), "new"))
+                        .write(Csv.rows(days), "id", Row::id));
+        require(
+                List.of("name 0", "name 0", "new", "new"),
+                jobs.collect(plan ->
+                        plan.read(Csv.rows(days, Row.class)).map(Row::name).sortedBy(name -> name)));
     }
 
     private static void badRowsAreSetAside(Jobs jobs) throws Exception {

@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.placement.NodeInfo;
@@ -250,7 +251,9 @@ final class RandomRequests {
         if (voting == null) {
             List<NamespaceRequest.Target> outputs = new ArrayList<>();
             for (int i = random.nextInt(3); i >= 0; i--) {
-                outputs.add(new NamespaceRequest.Target(output(job, i), random.nextInt(3) > 0));
+                int mode = random.nextInt(5);
+                Kept kept = mode < 3 ? Kept.NONE : mode == 3 ? Kept.ALL : Kept.OTHER_PARTITIONS;
+                outputs.add(new NamespaceRequest.Target(output(job, i), mode < 2, kept));
             }
             jobs.put(
                     job,
