@@ -1,7 +1,10 @@
 package io.rondo.iceberg;
 
+import io.rondo.api.io.Source;
+import io.rondo.formats.parquet.Where;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.TableAddress;
+import io.rondo.iceberg.read.Version;
 import io.rondo.iceberg.write.Mode;
 import io.rondo.iceberg.write.TableTarget;
 import java.util.Optional;
@@ -12,6 +15,20 @@ public final class IcebergTable {
 
     IcebergTable(TableAddress address) {
         this.address = address;
+    }
+
+    /**
+     * Reads the rows that the table has when the job is submitted, each keyed by its position in its file.
+     *
+     * @throws io.rondo.api.IllegalPlan if a component cannot be a column
+     */
+    public <R extends Record> Source<Long, R, ?> read(Class<R> type) {
+        return scan().read(type);
+    }
+
+    /** For reading another snapshot, only some rows, or only what is new. */
+    public IcebergScan scan() {
+        return new IcebergScan(address, Version.CURRENT, Where.ALL, Optional.empty());
     }
 
     /**

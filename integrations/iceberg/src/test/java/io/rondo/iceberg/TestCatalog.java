@@ -34,10 +34,11 @@ public record TestCatalog(String uri, String warehouse) {
         return open(location -> new LocalStorage());
     }
 
-    /** This thread has the storages from now on, as a REST catalog asks for them with each table. */
     public OpenCatalog open(Function<String, Storage> storages) throws Exception {
-        JobStorages.use(storages);
-        return OpenCatalog.toWrite(
-                uri.startsWith("jdbc:") ? CatalogAddress.jdbc(uri, warehouse) : CatalogAddress.rest(uri));
+        JobStorages.Use use = JobStorages.use(storages);
+        try (use) {
+            return OpenCatalog.toWrite(
+                    uri.startsWith("jdbc:") ? CatalogAddress.jdbc(uri, warehouse) : CatalogAddress.rest(uri));
+        }
     }
 }

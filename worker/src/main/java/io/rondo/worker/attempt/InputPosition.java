@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.text.Excerpt;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Cursor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Where in its input an attempt is, for error messages. It is updated for every record, so the text is made only on
@@ -18,11 +19,11 @@ public final class InputPosition implements Cursor.Origins {
     private Object failedKey;
     private String kept;
     private long changes;
-    private boolean inBytes = true;
+    private BooleanSupplier inBytes = () -> true;
 
-    /** Says that offsets are those of a source, which has no bytes. */
-    void ofSource() {
-        inBytes = false;
+    /** Says that offsets are those of a source, which has bytes only if it turns out to read files. */
+    void ofSource(BooleanSupplier readsFiles) {
+        inBytes = readsFiles;
     }
 
     void record(String inputUri, long byteOffset) {
@@ -86,7 +87,7 @@ public final class InputPosition implements Cursor.Origins {
 
     private String describe(Object place, long at) {
         if (at != Cursor.BY_KEY) {
-            return "input " + place + (inBytes ? ", record at byte offset " : ", record ") + at;
+            return "input " + place + (inBytes.getAsBoolean() ? ", record at byte offset " : ", record ") + at;
         }
         return place == null ? "" : "the group of key " + shortened(place);
     }

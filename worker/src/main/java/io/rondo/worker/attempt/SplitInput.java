@@ -34,7 +34,7 @@ final class SplitInput implements TaskInput {
             return new TimedInputFile(file, attempt.timer());
         });
         if (input.source().isPresent()) {
-            attempt.position().ofSource();
+            attempt.position().ofSource(reader::readsFiles);
         }
     }
 

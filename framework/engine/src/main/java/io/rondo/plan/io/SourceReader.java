@@ -4,10 +4,11 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.plan.EncodedSplit;
+import io.rondo.plan.batch.BatchReader;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. */
+/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. A source whose data lies in files may return a {@link SplitReader} of them, and so have batches. */
 final class SourceReader implements SplitReader {
     private static final int MAX_NAME = 500;
 
@@ -26,22 +27,37 @@ final class SourceReader implements SplitReader {
     }
 
     @Override
-    public boolean next() {
+    public boolean next() throws Exception {
         if (encoded.isEmpty()) {
             return false;
+        } else if (opened() instanceof SplitReader files) {
+            return files.next();
         }
         try {
-            if (reader == null) {
-                Split split = SourceSplits.decode(encoded.get(), source);
-                String text = split.toString();
-                name += text.length() > MAX_NAME ? "" : ", split " + text;
-                reader = source.open(split);
-            }
             index++;
             return reader.next();
         } catch (Exception e) {
             throw new ConnectorFailure(name, e);
         }
+    }
+
+    @Override
+    public BatchReader nextInBatches(Class<?> rowClass) throws Exception {
+        return encoded.isPresent() && opened() instanceof SplitReader files ? files.nextInBatches(rowClass) : null;
+    }
+
+    private RecordReader<?, ?> opened() {
+        if (reader == null) {
+            try {
+                Split split = SourceSplits.decode(encoded.get(), source);
+                String text = split.toString();
+                name += text.length() > MAX_NAME ? "" : ", split " + text;
+                reader = source.open(split);
+            } catch (Exception e) {
+                throw new ConnectorFailure(name, e);
+            }
+        }
+        return reader;
     }
 
     @Override
@@ -62,12 +78,17 @@ final class SourceReader implements SplitReader {
 
     @Override
     public String input() {
-        return name;
+        return reader instanceof SplitReader files ? files.input() : name;
+    }
+
+    @Override
+    public boolean readsFiles() {
+        return reader instanceof SplitReader;
     }
 
     @Override
     public long bytesRead() {
-        return 0;
+        return reader instanceof SplitReader files ? files.bytesRead() : 0;
     }
 
     @Override

@@ -46,6 +46,11 @@ public interface SplitReader extends RecordReader<Object, Object> {
         return Map.of();
     }
 
+    /** Whether its offsets are bytes of files. */
+    default boolean readsFiles() {
+        return true;
+    }
+
     /** The bytes of files that have been read. */
     long bytesRead();
 }

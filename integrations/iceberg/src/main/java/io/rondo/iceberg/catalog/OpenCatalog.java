@@ -4,12 +4,14 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.JobStorages;
+import io.rondo.plan.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
@@ -23,6 +25,8 @@ import org.apache.iceberg.exceptions.NotAuthorizedException;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.rest.RESTCatalog;
+import org.apache.iceberg.rest.RESTClient;
+import org.apache.iceberg.rest.RESTSessionCatalog;
 
 /**
  * A connection to a catalog, whose tables reach their files by a {@link StorageIo} with the rights of the job that this
@@ -82,14 +86,24 @@ public final class OpenCatalog implements Closeable {
     }
 
     private void connectToServer() {
-        properties.put("io-impl", StorageIo.class.getName());
         properties.putIfAbsent("header.X-Iceberg-Access-Delegation", "vended-credentials");
         // Both would start threads that outlive the job.
         properties.putIfAbsent("rest-metrics-reporting-enabled", "false");
         properties.putIfAbsent("token-refresh-enabled", "false");
         properties.putIfAbsent("rest.client.connection-timeout-ms", "20000");
         properties.putIfAbsent("rest.client.socket-timeout-ms", "120000");
-        catalog = new RESTCatalog();
+        Function<String, Storage> storages = JobStorages.current();
+        catalog = new RESTCatalog() {
+            /** Not by the property io-impl, which servers replace with a class of their own choice. */
+            @Override
+            protected RESTSessionCatalog newSessionCatalog(Function<Map<String, String>, RESTClient> clients) {
+                return new RESTSessionCatalog(clients, (session, ofTable) -> {
+                    StorageIo files = new StorageIo(storages);
+                    files.initialize(ofTable);
+                    return files;
+                });
+            }
+        };
         catalog.initialize(address.name(), properties);
     }
 
@@ -145,7 +159,7 @@ public final class OpenCatalog implements Closeable {
                     || cause instanceof NoSuchWarehouseException
                     || cause instanceof SQLException e && isLasting(e)) {
                 return new IllegalPlan("The catalog refuses the request: " + said(cause));
-            } else if (cause instanceof NotFoundException) {
+            } else if (cause instanceof NotFoundException && cause.getCause() == null) {
                 return new IOException(said(cause));
             }
         }

@@ -31,7 +31,7 @@ public final class StorageIo implements FileIO, SupportsStorageCredentials {
     private transient volatile List<StorageCredential> credentials = List.of();
     private transient volatile VendedKeys keys = new VendedKeys(Map.of(), List.of());
 
-    /** With the storages of the job that this thread works for. A REST catalog calls it for each table. */
+    /** With the storages of the job that this thread works for. */
     public StorageIo() {
         this(JobStorages.current());
     }

@@ -1,11 +1,15 @@
 package io.rondo.iceberg.catalog;
 
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import org.apache.iceberg.exceptions.NotFoundException;
@@ -37,17 +41,22 @@ record TableFile(StorageIo files, String location, long length) implements Input
         }
     }
 
-    /** The one failure that the library does not retry. */
     private NotFoundException missing() {
         return new NotFoundException("The table's file %s is missing.", location);
     }
 
+    /** The library repeats a read of metadata for over a minute after any exception but one, so refusals take that. */
     @Override
     public SeekableInputStream newStream() {
         try {
             return new Reading(files.open(location));
         } catch (NoSuchFileException e) {
             throw missing();
+        } catch (AccessDeniedException e) {
+            throw new NotFoundException(
+                    new IllegalPlan("The table's file " + location + " may not be read."), "denied");
+        } catch (RondoException e) {
+            throw e.kind() == ErrorKind.USER ? new NotFoundException(e, "%s", e.getMessage()) : e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

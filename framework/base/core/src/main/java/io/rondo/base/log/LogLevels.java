@@ -30,6 +30,8 @@ record LogLevels(Map<String, LogLevel> byName) {
         // At their finer levels, these two print the signed headers of requests to buckets.
         "org.apache.hc=error",
         "software.amazon.awssdk=error",
+        // It logs what it also throws, and catalogs' answers with the keys in them.
+        "org.apache.iceberg=off",
         // These two log each connection of a stranger as an error.
         "org.apache.zookeeper.server.NettyServerCnxnFactory=off",
         "org.apache.zookeeper.server.quorum.LearnerHandler=off",

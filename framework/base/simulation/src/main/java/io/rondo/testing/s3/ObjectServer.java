@@ -60,6 +60,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     private final Thread hook = new Thread(this::end);
     private volatile Process server;
     private int port;
+    private int catalogPort;
 
     /** Skips the test if the program is not on the PATH, unless {@code RONDO_NEEDS_S3} is set. */
     public ObjectServer(Kind kind) throws IOException {
@@ -115,11 +116,12 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         builder.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", SECRET_KEY));
         // Each bucket has volumes of its own, seven at a time by default.
         builder.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
+        catalogPort = freePort();
         List<String> words = builder.command();
         words.addAll(List.of("-dir=" + data, "-ip=" + HOST, "-ip.bind=" + HOST));
         words.addAll(List.of("-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=256"));
         words.addAll(List.of("-volume.max=5000", "-volume.preStopSeconds=0", "-volume.minFreeSpace=0"));
-        words.addAll(List.of("-s3", "-s3.port=" + port, "-s3.port.iceberg=0"));
+        words.addAll(List.of("-s3", "-s3.port=" + port, "-s3.port.iceberg=" + catalogPort));
         words.addAll(List.of("-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock"));
         for (String part : List.of("master", "volume", "filer")) {
             words.add("-" + part + ".port=" + freePort());
@@ -169,6 +171,11 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     @Override
     public URI endpoint() {
         return URI.create("http://" + HOST + ":" + port);
+    }
+
+    /** The URI of SeaweedFS's REST catalog of Iceberg tables. */
+    public String catalog() {
+        return "http://" + HOST + ":" + catalogPort;
     }
 
     /** Makes an empty bucket, and returns its name. */

@@ -168,6 +168,15 @@ final class ColumnFilters {
         }
     }
 
+    static Condition part(RowType<?> row, String column, Condition.Operator operator, List<?> values) {
+        return new Condition.OnField(
+                field(row, column),
+                operator,
+                values.stream()
+                        .map(value -> comparable(row, column).convert(value))
+                        .toList());
+    }
+
     private static int field(RowType<?> row, String column) {
         List<String> components =
                 row.fields().stream().map(RowType.Field::component).toList();

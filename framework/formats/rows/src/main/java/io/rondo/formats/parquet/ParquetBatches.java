@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.apache.parquet.CorruptDeltaByteArrays;
 import org.apache.parquet.column.Encoding;
 
@@ -44,6 +45,12 @@ final class ParquetBatches implements SliceBatches {
     /** By field; null if the file has no such column. */
     private final SchemaNode[] stored;
 
+    /** By field: the value in all rows if the file has no such column. */
+    private final Object[] absent;
+
+    /** By the numbers of the rows in the file. */
+    private final BitSet deleted;
+
     private final ColumnReader[] readers;
 
     /** By field; null unless it is selected or tested. */
@@ -52,7 +59,7 @@ final class ParquetBatches implements SliceBatches {
     /** The fields that the filter has had decoded for the whole batch. */
     private final BitSet tested;
 
-    /** The rows of the batch that have been reported. */
+    /** The rows of the batch that have been reported, or are deleted. */
     private final BitSet bad = new BitSet();
 
     /** Null before the first batch. */
@@ -73,22 +80,24 @@ final class ParquetBatches implements SliceBatches {
     /** Why the row at {@code batchEnd} could not be tested. */
     private Throwable failure;
 
-    ParquetBatches(InputFile file, FileSlice slice, RowType<?> type, RowFilter filter) throws IOException {
+    ParquetBatches(InputFile file, FileSlice slice, RowType<?> type, RowFilter filter, Optional<TableView> table)
+            throws IOException {
         this.file = file;
         this.slice = slice;
         this.type = type;
         this.filter = filter;
         tested = filter.fields();
         footer = Footer.of(file, slice.length() < slice.fileLength());
-        int[] positions = type.positionsIn(footer.schema.childNames());
+        SchemaNode schema = table.isPresent() ? table.get().schema(footer.schema) : footer.schema;
+        deleted = table.isPresent() ? table.get().deleted() : new BitSet();
+        absent = new Object[type.fields().size()];
+        int[] positions = schema.positionsOf(type, absent);
         stored = new SchemaNode[positions.length];
         readers = new ColumnReader[positions.length];
         columns = new Column[positions.length];
         for (int field = 0; field < positions.length; field++) {
-            if (positions[field] < 0) {
-                var unused = type.absent(field); // refuses a default that does not fit
-            } else {
-                stored[field] = footer.schema.children.get(positions[field]);
+            if (positions[field] >= 0) {
+                stored[field] = schema.children.get(positions[field]);
                 readers[field] = reader(stored[field], type.fields().get(field).type());
             }
         }
@@ -103,7 +112,9 @@ final class ParquetBatches implements SliceBatches {
 
     private void report(int row, BadValue problem) {
         bad.set(row);
-        badRows.add(row, problem);
+        if (key(row) >= deleted.length() || !deleted.get((int) key(row))) {
+            badRows.add(row, problem);
+        }
     }
 
     @Override
@@ -130,7 +141,7 @@ final class ParquetBatches implements SliceBatches {
             }
             columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS);
             for (int row = 0; stored[field] == null && row < Column.BATCH_ROWS; row++) {
-                columns[field].set(row, type.absent(field));
+                columns[field].set(row, absent[field]);
             }
         }
     }
@@ -155,7 +166,11 @@ final class ParquetBatches implements SliceBatches {
             }
         }
         batchEnd = batchStart + count;
-        return tested.isEmpty() ? count : filter.rows().keep(columns, rows, withoutBad(rows, count));
+        if (batchStart < deleted.length()) {
+            bad.or(deleted.get((int) batchStart, (int) Math.min(batchEnd, deleted.length())));
+        }
+        count = withoutBad(rows, count);
+        return tested.isEmpty() ? count : filter.rows().keep(columns, rows, count);
     }
 
     private int withoutBad(int[] rows, int count) {
@@ -268,6 +283,10 @@ final class ParquetBatches implements SliceBatches {
     private void read(int field, int[] rows, int count) {
         if (count > 0 && stored[field] != null) {
             readers[field].read(batchStart - groupStart, rows, count, columns[field]);
+        } else if (absent[field] instanceof byte[] bytes) { // rows must not share what can be changed
+            for (int i = 0; i < count; i++) {
+                columns[field].set(rows[i], bytes.clone());
+            }
         }
     }
 

@@ -6,25 +6,37 @@ import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Reads the rows of Parquet files that meet a condition as records. */
 public final class ParquetInput<R> extends RowInput<R> {
     private final Where condition;
     private final RowFilter filter;
+    private final Optional<TableView> table;
 
     public ParquetInput(Class<R> rows, Where condition) {
         this(RowType.of(rows), condition);
     }
 
     public ParquetInput(RowType<R> rows, Where condition) {
+        this(rows, condition, condition.on(rows), Optional.empty());
+    }
+
+    private ParquetInput(RowType<R> rows, Where condition, RowFilter filter, Optional<TableView> table) {
         super("Parquet", rows);
         this.condition = condition;
-        this.filter = condition.on(type);
+        this.filter = filter;
+        this.table = table;
+    }
+
+    /** The same for one file of a table. The names of its directories then mean nothing. */
+    public ParquetInput<R> through(TableView view) {
+        return new ParquetInput<>(type, condition, filter, Optional.of(view));
     }
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new ParquetBatches(file, slice, columns, filter);
+        return new ParquetBatches(file, slice, table.isPresent() ? type : columns, filter, table);
     }
 
     @Override

@@ -96,8 +96,8 @@ record Projection(Type schema, Converter converter) {
     }
 
     private static Projection fields(SchemaNode stored, RowType<?> type, Place place, Consumer<Object[]> target) {
-        int[] positions = positions(stored, type, place);
-        Object[] blank = type.blankRow(positions);
+        Object[] blank = new Object[type.fields().size()];
+        int[] positions = positions(stored, type, blank, place);
         Object[] values = new Object[positions.length];
         Map<Integer, Projection> parts = new TreeMap<>();
         List<Runnable> bareLists = new ArrayList<>();
@@ -119,7 +119,11 @@ record Projection(Type schema, Converter converter) {
         return group(
                 stored,
                 parts.isEmpty() ? List.of(ignored(stored.children.get(0))) : List.copyOf(parts.values()),
-                () -> System.arraycopy(blank, 0, values, 0, blank.length),
+                () -> {
+                    for (int i = 0; i < blank.length; i++) {
+                        values[i] = blank[i] instanceof byte[] bytes ? bytes.clone() : blank[i];
+                    }
+                },
                 () -> {
                     bareLists.forEach(Runnable::run);
                     target.accept(values);
@@ -235,9 +239,9 @@ record Projection(Type schema, Converter converter) {
         return Repetition.valueOf(stored.repetition.name());
     }
 
-    private static int[] positions(SchemaNode stored, RowType<?> type, Place place) {
+    private static int[] positions(SchemaNode stored, RowType<?> type, Object[] absent, Place place) {
         try {
-            return type.positionsIn(stored.childNames());
+            return stored.positionsOf(type, absent);
         } catch (BadValue e) {
             throw e.in(place.path());
         }

@@ -2,6 +2,10 @@ package io.rondo.formats.parquet;
 
 import static io.rondo.formats.parquet.ThriftReader.END;
 
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
@@ -12,7 +16,7 @@ import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
 
 /** A column or a group of columns in a file's schema. It does not change once it has been read. */
-final class SchemaNode {
+final class SchemaNode implements Cloneable {
     private static final int INT96_BYTES = 12;
 
     /** What the logical type, or the older converted type, says. Text and unknown types are taken as stored. */
@@ -29,8 +33,15 @@ final class SchemaNode {
         FLOAT16
     }
 
-    final List<SchemaNode> children = new ArrayList<>();
+    List<SchemaNode> children = new ArrayList<>();
     String name;
+
+    /** Null if the writer has given none. */
+    Integer id;
+
+    /** The members that a table's struct has, and this file lacks. */
+    private List<TableColumn> lacking = List.of();
+
     FieldRepetitionType repetition;
 
     /** Null for a group. */
@@ -100,6 +111,7 @@ final class SchemaNode {
                 case 6 -> setConvertedType(ConvertedType.findByValue(in.integer()));
                 case 7 -> scale = in.integer();
                 case 8 -> precision = in.integer();
+                case 9 -> this.id = in.integer();
                 case 10 -> readLogicalType(in); // it comes later, and so has the last word
                 default -> in.skip();
             }
@@ -197,6 +209,51 @@ final class SchemaNode {
             case INT96 -> INT96_BYTES;
             case FIXED_LEN_BYTE_ARRAY -> fixedLength;
         };
+    }
+
+    /** The same node as a {@link TableView} shows it. */
+    SchemaNode copy(String otherName, List<SchemaNode> otherChildren, List<TableColumn> lackingMembers) {
+        try {
+            SchemaNode copy = (SchemaNode) clone();
+            copy.name = otherName;
+            copy.children = otherChildren;
+            copy.lacking = lackingMembers;
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /**
+     * The position of each of a type's fields among the children, or -1.
+     *
+     * @param absent gets the value of each field that has -1
+     */
+    int[] positionsOf(RowType<?> type, Object[] absent) {
+        List<String> names = childNames();
+        for (TableColumn member : lacking) {
+            names.add(member.name());
+        }
+        int[] positions = type.positionsIn(names);
+        for (int field = 0; field < positions.length; field++) {
+            if (positions[field] < 0) {
+                absent[field] = type.absent(field);
+            } else if (positions[field] >= children.size()) {
+                absent[field] = valueOf(
+                        lacking.get(positions[field] - children.size()),
+                        type.fields().get(field).type());
+                positions[field] = -1;
+            }
+        }
+        return positions;
+    }
+
+    private static Object valueOf(TableColumn member, ColumnType wanted) {
+        try {
+            return wanted instanceof ScalarType scalar ? scalar.convert(member.absent()) : null;
+        } catch (BadValue e) {
+            throw e.in(member.name());
+        }
     }
 
     List<String> childNames() {

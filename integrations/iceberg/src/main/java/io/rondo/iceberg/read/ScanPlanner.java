@@ -1,0 +1,96 @@
+package io.rondo.iceberg.read;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Increment;
+import io.rondo.formats.parquet.Condition;
+import io.rondo.formats.row.RowType;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.Scan;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.TableScan;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.types.Types.NestedField;
+
+/** Pins a snapshot of a table, and finds the files that may have rows for a condition. */
+record ScanPlanner(Table table, Version version, RowType<?> type, Condition condition) {
+    /** Manifests are small, so reading them is mostly waiting for the storage. */
+    private static final int THREADS = 8;
+
+    /** Manifests are read side by side, but equal tables must give equal splits. */
+    private static final Comparator<FileScanTask> OLDEST_FIRST = Comparator.<FileScanTask>comparingLong(
+                    task -> Objects.requireNonNullElse(task.file().dataSequenceNumber(), 0L))
+            .thenComparing(task -> task.file().location());
+
+    /** @param after empty for all rows */
+    Increment<TableSplit> plan(Optional<Position> after, long splitLength) throws IOException {
+        if (!(table instanceof BaseTable)) {
+            throw new IllegalPlan("It is a table of metadata, which Rondo does not read.");
+        } else if (table.properties().containsKey(TableProperties.ENCRYPTION_TABLE_KEY)) {
+            throw new IllegalPlan("The table is encrypted, which Rondo does not support.");
+        }
+        Optional<Snapshot> end = version.in(table);
+        List<Optional<NestedField>> columns = RecordFit.columns(type, version.schema(table));
+        after.ifPresent(position -> position.requireOnlyAppends(table, end));
+        OptionalLong start = after.map(Position::snapshot).orElse(OptionalLong.empty());
+        Position next = Position.of(table, end);
+        SplitCutter splits = new SplitCutter(
+                table, columns.stream().flatMap(Optional::stream).toList(), splitLength);
+        if (end.isPresent() && !next.snapshot().equals(start)) {
+            Expression filter = new Pruning(type, columns, table.schema()).of(condition);
+            files(start, end.get().snapshotId(), filter).forEach(splits::add);
+        }
+        return new Increment<>(splits.finish(), next.toString());
+    }
+
+    private List<FileScanTask> files(OptionalLong start, long end, Expression filter) throws IOException {
+        // The library's own pool would keep its threads, and with them the job's classes.
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
+            Thread thread = new Thread(work, "iceberg-planning");
+            thread.setDaemon(true);
+            return thread;
+        });
+        List<FileScanTask> files = new ArrayList<>();
+        try (CloseableIterable<FileScanTask> found = start.isPresent()
+                ? planned(
+                        table.newIncrementalAppendScan()
+                                .fromSnapshotExclusive(start.getAsLong())
+                                .toSnapshot(end),
+                        filter,
+                        threads)
+                : planned(whole(end), filter, threads)) {
+            found.forEach(files::add);
+        } finally {
+            threads.shutdownNow();
+        }
+        files.sort(OLDEST_FIRST);
+        return files;
+    }
+
+    /** A snapshot's id would make the library look the filter's names up in that snapshot's schema. */
+    private TableScan whole(long snapshot) {
+        if (version instanceof Version.Branch branch) {
+            return table.newScan().useRef(branch.name());
+        }
+        return version.equals(Version.CURRENT)
+                ? table.newScan()
+                : table.newScan().useSnapshot(snapshot);
+    }
+
+    private static <S extends Scan<S, FileScanTask, ?>> CloseableIterable<FileScanTask> planned(
+            S scan, Expression filter, ExecutorService threads) {
+        return scan.filter(filter).ignoreResiduals().planWith(threads).planFiles();
+    }
+}

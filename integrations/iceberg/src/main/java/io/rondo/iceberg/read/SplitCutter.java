@@ -1,0 +1,164 @@
+package io.rondo.iceberg.read;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.iceberg.catalog.StorageIo;
+import io.rondo.iceberg.read.TableSplit.Constant;
+import io.rondo.iceberg.read.TableSplit.DeleteRange;
+import io.rondo.iceberg.read.TableSplit.Field;
+import io.rondo.iceberg.read.TableSplit.Piece;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.apache.iceberg.ContentFile;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileContent;
+import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.PartitionField;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.mapping.NameMapping;
+import org.apache.iceberg.mapping.NameMappingParser;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+
+/** Cuts large files at their row groups, packs small ones together, and refuses those that no task could read. */
+final class SplitCutter {
+    /** Limits the size of a split's description, in data files and delete files. */
+    private static final int MAX_FILES = 1_000;
+
+    /** A file whose row groups are not listed is cut no finer, as most pieces would have none. */
+    private static final long MIN_BLIND_CUT = 1 << 20;
+
+    private final StorageIo storages;
+    private final long splitLength;
+    private final Optional<NameMapping> mapping;
+    private final List<Field> fields = new ArrayList<>();
+    private final List<TableSplit> splits = new ArrayList<>();
+    private final List<Piece> pieces = new ArrayList<>();
+    private long bytes;
+    private int files;
+
+    /** @param columns those that the record names */
+    SplitCutter(Table table, List<NestedField> columns, long splitLength) {
+        this.storages = StorageIo.of(table);
+        this.splitLength = splitLength;
+        this.mapping = Optional.ofNullable(table.properties().get(TableProperties.DEFAULT_NAME_MAPPING))
+                .map(NameMappingParser::fromJson);
+        columns.forEach(this::addField);
+    }
+
+    private void addField(NestedField column) {
+        Type type = column.type();
+        List<NestedField> members = type.isNestedType() ? type.asNestedType().fields() : List.of();
+        fields.add(new Field(
+                column.fieldId(),
+                column.name(),
+                mapping.map(names -> names.find(column.fieldId()))
+                        .map(mapped -> mapped.names().stream().sorted().toList())
+                        .orElse(List.of()),
+                Value.of(type, column.initialDefault()),
+                members.size()));
+        members.forEach(this::addField);
+    }
+
+    void add(FileScanTask task) {
+        DataFile file = task.file();
+        requireReadable(file, FileFormat.PARQUET);
+        List<DeleteRange> deletes = task.deletes().stream()
+                .map(SplitCutter::range)
+                .sorted(Comparator.comparing(DeleteRange::location))
+                .toList();
+        if (!deletes.isEmpty() && file.recordCount() >= Integer.MAX_VALUE) {
+            throw new IllegalPlan("The file " + file.location() + " has deletes, and more than 2 billion rows."
+                    + " Rewrite it as smaller files.");
+        }
+        List<Constant> partition = partition(task);
+        long length = file.fileSizeInBytes();
+        long start = 0;
+        for (long cut : cuts(file)) {
+            if (cut - start >= splitLength && cut < length) {
+                pack(new Piece(file.location(), start, cut - start, length, file.recordCount(), partition, deletes));
+                start = cut;
+            }
+        }
+        pack(new Piece(file.location(), start, length - start, length, file.recordCount(), partition, deletes));
+    }
+
+    /** Where a file may be cut. Any places give all rows once; those between row groups leave no task idle. */
+    private List<Long> cuts(DataFile file) {
+        List<Long> rowGroups = file.splitOffsets();
+        if (rowGroups != null && !rowGroups.isEmpty()) {
+            return rowGroups.subList(1, rowGroups.size());
+        }
+        long step = Math.max(MIN_BLIND_CUT, splitLength);
+        return LongStream.rangeClosed(1, file.fileSizeInBytes() / step)
+                .mapToObj(number -> number * step)
+                .toList();
+    }
+
+    private static DeleteRange range(DeleteFile file) {
+        if (file.content() != FileContent.POSITION_DELETES) {
+            throw new IllegalPlan("The table has equality deletes, such as " + file.location()
+                    + ", which Rondo cannot apply. Compact it first, as with Spark's rewrite_data_files.");
+        }
+        boolean vector = file.format() == FileFormat.PUFFIN;
+        requireReadable(file, vector ? FileFormat.PUFFIN : FileFormat.PARQUET);
+        return new DeleteRange(
+                file.location(),
+                vector,
+                vector ? file.contentOffset() : 0,
+                vector ? file.contentSizeInBytes() : file.fileSizeInBytes(),
+                file.recordCount());
+    }
+
+    private static void requireReadable(ContentFile<?> file, FileFormat format) {
+        if (file.format() != format) {
+            throw new IllegalPlan("The table's file " + file.location() + " is in the format " + file.format()
+                    + ", and Rondo reads only tables of Parquet. Rewrite it, as with Spark's rewrite_data_files.");
+        } else if (file.keyMetadata() != null) {
+            throw new IllegalPlan("The table's file " + file.location() + " is encrypted, which Rondo cannot read.");
+        }
+    }
+
+    /** Files that were added from a Hive table lack the columns by which they are partitioned. */
+    private List<Constant> partition(FileScanTask task) {
+        List<Constant> constants = new ArrayList<>();
+        List<PartitionField> parts = task.spec().fields();
+        for (int i = 0; i < parts.size(); i++) {
+            int id = parts.get(i).sourceId();
+            if (parts.get(i).transform().isIdentity() && fields.stream().anyMatch(field -> field.id() == id)) {
+                Type type = task.spec().partitionType().fields().get(i).type();
+                constants.add(new Constant(id, Value.of(type, task.partition().get(i, Object.class))));
+            }
+        }
+        return constants;
+    }
+
+    private void pack(Piece piece) {
+        if (bytes + piece.length() > splitLength || files >= MAX_FILES) {
+            endSplit();
+        }
+        pieces.add(piece);
+        bytes += piece.length();
+        files += 1 + piece.deletes().size();
+    }
+
+    private void endSplit() {
+        if (!pieces.isEmpty()) {
+            boolean vendedKeys = pieces.stream().anyMatch(piece -> storages.hasKeyFor(piece.location()));
+            splits.add(new TableSplit(fields, mapping.isPresent(), vendedKeys, List.copyOf(pieces)));
+        }
+        pieces.clear();
+        bytes = 0;
+        files = 0;
+    }
+
+    List<TableSplit> finish() {
+        endSplit();
+        return splits;
+    }
+}
