@@ -238,7 +238,7 @@ final class JobReport {
         }
         boolean refused = end.failure() != null
                 && end.failure().kind().equals(ErrorKind.USER.name())
-                && end.failure().code().matches("(input|output)-.*|file-corrupt");
+                && end.failure().code().matches("(input|output|bucket)-.*|no-such-bucket|file-corrupt");
         return refused ? ExitCode.BAD_USE : ExitCode.FAILED;
     }
 }

@@ -97,17 +97,22 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
                 .findFirst();
     }
 
+    /** The refusal lacks the text, which may hold a key. */
     private static URI url(String text) {
+        return parse(text)
+                .orElseThrow(() -> unusable(
+                        "The endpoint for buckets is not a URL such as https://HOST or http://HOST:PORT. Correct"
+                                + " AWS_ENDPOINT_URL, or endpoint_url in the AWS profile."));
+    }
+
+    static Optional<URI> parse(String endpoint) {
         try {
-            URI url = new URI(text);
-            if (url.getHost() != null && url.getUserInfo() == null && text.matches("(?i)https?://.*")) {
-                return url;
-            }
+            return Optional.of(new URI(endpoint))
+                    .filter(url ->
+                            url.getHost() != null && url.getUserInfo() == null && endpoint.matches("(?i)https?://.*"));
         } catch (URISyntaxException e) {
-            // Refused below, without the text, which may hold a key.
+            return Optional.empty();
         }
-        throw unusable("The endpoint for buckets is not a URL such as https://HOST or http://HOST:PORT. Correct"
-                + " AWS_ENDPOINT_URL, or endpoint_url in the AWS profile.");
     }
 
     private static RondoException unusable(String message) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -29,8 +30,17 @@ public final class S3Grants implements BucketGrants {
 
     @Override
     public BucketStorage storage(String scheme, BucketGrant.Source grants) {
+        return remembering(scheme, bucket -> GrantedKey.access(grants, bucket));
+    }
+
+    @Override
+    public BucketStorage likeS3a(String scheme, UnaryOperator<String> hadoop) {
+        return remembering(scheme, bucket -> new S3aSettings(hadoop, bucket).over(AwsConfiguration.ofThisProcess()));
+    }
+
+    private static BucketStorage remembering(String scheme, Access.Source access) {
         Map<String, Access> byBucket = new ConcurrentHashMap<>();
-        return new S3Storage(bucket -> byBucket.computeIfAbsent(bucket, name -> GrantedKey.access(grants, name))) {
+        return new S3Storage(bucket -> byBucket.computeIfAbsent(bucket, access::to)) {
             @Override
             public String scheme() {
                 return scheme;

@@ -10,12 +10,15 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** What a job's thread and its clients tell each other: the status, and the wish to kill it. Thread-safe. */
 final class JobWatch {
     private final String job;
     private final JobSubmission submission;
     private final long submitted = System.currentTimeMillis();
+    private final CountDownLatch killed = new CountDownLatch(1);
     private long version;
     private JobStatus status;
     private volatile String killReason;
@@ -38,7 +41,15 @@ final class JobWatch {
     }
 
     /** @param failure null unless the job fails */
-    synchronized void show(JobState state, ChosenAttempts attempts, Failure failure) {
+    void show(JobState state, ChosenAttempts attempts, Failure failure) {
+        show(state, attempts, failure, "");
+    }
+
+    void showBlocked(ChosenAttempts attempts, String note) {
+        show(JobState.COMMITTING, attempts, null, note);
+    }
+
+    private synchronized void show(JobState state, ChosenAttempts attempts, Failure failure, String note) {
         List<StageSpec> stages = submission.stages();
         status = new JobStatus(
                 job,
@@ -59,7 +70,7 @@ final class JobWatch {
                                 .toList(),
                         attempts),
                 failure,
-                "",
+                note,
                 attempts.counters(),
                 stages.stream()
                         .map(stage -> new StageStatus(
@@ -92,6 +103,12 @@ final class JobWatch {
 
     void kill(String reason) {
         killReason = reason;
+        killed.countDown();
+    }
+
+    /** Returns whether the job is to be killed. */
+    boolean awaitKill(long millis) throws InterruptedException {
+        return killed.await(millis, TimeUnit.MILLISECONDS);
     }
 
     /** Throws a CancellationException with the reason if the job is to be killed. */

@@ -3,6 +3,7 @@ package io.rondo.spark;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.LocalDirectory;
@@ -18,6 +19,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -30,7 +34,12 @@ final class SparkDriver implements AutoCloseable {
      */
     private static final ClassLoader SPARK_LOADER = StageRdd.class.getClassLoader();
 
+    /** Further jobs wait for their turn. */
+    private static final int MAX_RUNNING_JOBS = 64;
+
     private final Closer parts = new Closer();
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("spark-job"));
+    private final Executor jobs = new BoundedExecutor(threads, MAX_RUNNING_JOBS);
     private final JavaSparkContext spark;
     private final Broadcast<SerializableConfiguration> hadoop;
     private final Storages storages;
@@ -97,11 +106,12 @@ final class SparkDriver implements AutoCloseable {
         return storages;
     }
 
-    /** Runs work that calls Spark on a new thread. */
+    /** Runs work that calls Spark on another thread, as soon as one is free. */
     void execute(Runnable work) {
-        Thread thread = new DaemonThreads("spark-job").newThread(work);
-        thread.setContextClassLoader(SPARK_LOADER);
-        thread.start();
+        jobs.execute(() -> {
+            Thread.currentThread().setContextClassLoader(SPARK_LOADER);
+            work.run();
+        });
     }
 
     /** Brings a file to all executors. It is copied, since even executors that start after its job ask for it. */
@@ -123,6 +133,7 @@ final class SparkDriver implements AutoCloseable {
 
     @Override
     public void close() {
+        threads.shutdown();
         parts.close();
     }
 }

@@ -39,13 +39,14 @@ final class SparkJob implements Runnable {
     @Override
     public void run() {
         try {
+            watch.checkKilled(); // it may have waited for a thread
             outputs.reserve(watch.job());
             enter(JobState.RUNNING);
             new StageRun(driver, planned, submission, watch, attempts).run();
             enter(JobState.PREPARING);
             outputs.prepare(attempts.manifests(), attempts.counters());
             enter(JobState.COMMITTING);
-            outputs.commit();
+            outputs.commit(this::awaitRetry);
             end(JobState.SUCCEEDED, null);
         } catch (CancellationException e) {
             end(JobState.KILLED, failure(ErrorKind.USER, ErrorCode.KILLED.text(), e.getMessage()));
@@ -53,6 +54,12 @@ final class SparkJob implements Runnable {
             LOG.debug("{} has failed", watch.job(), e);
             end(JobState.FAILED, failure(e));
         }
+    }
+
+    /** A kill cannot undo the decision, but the driver must be able to end. */
+    private boolean awaitRetry(String note, long millis) throws InterruptedException {
+        watch.showBlocked(attempts, note);
+        return !watch.awaitKill(millis);
     }
 
     private void enter(JobState state) {

@@ -26,6 +26,7 @@ import io.rondo.plan.storage.BucketStorage;
 import io.rondo.testing.s3.Endpoint;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Request;
 import io.rondo.tests.buckets.BucketJobs.Action;
 import io.rondo.worker.commit.BucketOutput;
 import io.rondo.worker.commit.ForeignOutput.Owner;
@@ -285,10 +286,73 @@ class BucketCommitTest {
         prepared.take(2, 4);
 
         Commit running = new Commit("new").take(0, 1);
-        server.delete(bucket, "x/out/_rondo/reserved");
+        server.keys(bucket).stream().filter(key -> key.contains("/_rondo/")).forEach(key -> server.delete(bucket, key));
         assertRefused("output-reserved", () -> running.take(1, 2));
         running.take(3, 4);
         assertOnly(OLD, "at the end");
+    }
+
+    @Test
+    void aLateDeletionOfTheReservationDoesNoHarm() throws IOException {
+        new Commit("old").take(0, 4);
+        AtomicInteger left = new AtomicInteger(-1);
+        for (int changes = 0; left.get() < 0; changes++) {
+            String version = "v" + changes;
+            left.set(changes);
+            BucketStorage robbed = BucketJobs.beforeEachChange(() -> {
+                if (left.getAndDecrement() == 0) {
+                    server.delete(bucket, "x/out/_rondo/reserved");
+                }
+            });
+            Commit commit = new Commit(version);
+            commit.step(0, robbed);
+            assertRefused("output-reserved", () -> new Commit("rival").take(0, 1));
+            commit.files = BucketJobs.attempts(S3, output, commit.owner.submission(), version);
+            commit.receipt = commit.step(1, robbed);
+            commit.take(2, 4);
+            assertOnly(List.of(version, version), version);
+        }
+    }
+
+    /** Sends the requests by which the last job has reserved its output again, one at a time and then both. */
+    private void afterLateReservations(FaultyProxy proxy, Executable nextJob) throws Throwable {
+        List<Request> late = proxy.requests("PutObject").stream()
+                .filter(request -> request.key().matches("x/out/_rondo/(reserved|.*/holder)"))
+                .toList();
+        assertEquals(2, late.size());
+        for (List<Request> requests : List.of(late.subList(0, 1), late.subList(1, 2), late)) {
+            requests.forEach(request -> assertEquals(200, proxy.replay(request).status()));
+            nextJob.execute();
+            assertOnly(read(output), requests.toString());
+        }
+    }
+
+    @Test
+    void theNextRunClearsALateReservation() throws Throwable {
+        try (FaultyProxy proxy = new FaultyProxy(server)) {
+            Endpoint.Restore direct = proxy.useInThisJvm();
+            try (direct) {
+                BucketJobs.run(S3, output, "old", () -> {});
+            }
+            afterLateReservations(proxy, () -> BucketJobs.run(S3, output, "new", () -> {}));
+        }
+    }
+
+    @Test
+    void theNextJobOfAClusterClearsALateReservationButNotThatOfAnotherCluster() throws Throwable {
+        try (FaultyProxy proxy = new FaultyProxy(server);
+                MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
+            Endpoint.Restore direct = proxy.useInThisJvm();
+            try (direct) {
+                cluster.run(Numbers.class, 1, output, "-1");
+            }
+            afterLateReservations(proxy, () -> cluster.run(Numbers.class, 1, true, output, "-2"));
+
+            Commit foreign = new Commit("new").take(0, 1); // with the id of this cluster's first job
+            assertThrows(Throwable.class, () -> cluster.run(Numbers.class, 1, true, output, "-2"));
+            foreign.take(1, 4);
+            assertOnly(NEW, "of another cluster");
+        }
     }
 
     @Test

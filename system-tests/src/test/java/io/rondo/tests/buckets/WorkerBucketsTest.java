@@ -157,20 +157,19 @@ class WorkerBucketsTest {
     void theWorkerReservesNothingForAnotherUser() throws Exception {
         Path input = Files.writeString(directory.resolve("text"), "text\n");
         List<String> before = server.keys(allowed);
-        Printed refused = submit("bob", input.toUri().toString(), "s3://" + allowed + "/bob");
-        assertTrue(refused.exit() != 0 && refused.text().contains("The jobs of bob may not use"), refused.text());
+        submit("bob", input.toUri().toString(), "s3://" + allowed + "/bob").is(2, "The jobs of bob may not use");
         assertEquals(before, server.keys(allowed));
     }
 
     @Test
     void anotherUserIsRefused() throws Exception {
         submit("bob", "s3://" + allowed + "/in", local("bob"))
-                .is(1, "The jobs of bob may not use the bucket " + allowed, "name the user");
+                .is(2, "The jobs of bob may not use the bucket " + allowed, "name the user");
     }
 
     @Test
     void anotherBucketIsRefused() throws Exception {
         submit("ann", "s3://" + unnamed + "/in", local("unnamed"))
-                .is(1, "may not use the bucket " + unnamed, "name the bucket");
+                .is(2, "may not use the bucket " + unnamed, "name the bucket");
     }
 }

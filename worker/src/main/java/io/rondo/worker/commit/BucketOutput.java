@@ -33,7 +33,8 @@ import java.util.regex.Pattern;
  * <pre>
  * NAME/part-r-00000-ID-RANDOM  pending until the decision
  * NAME/_SUCCESS                written when all uploads are completed, and before the old files are deleted
- * NAME/_rondo/reserved         exists while a job may write NAME; names that job
+ * NAME/_rondo/reserved         written if absent, so it chooses one of several jobs; names that job
+ * NAME/_rondo/ID/holder        its copy, which keeps others out: a late deletion can hit the first, but not this
  * NAME/_rondo/ID/plan-RANDOM   all that publishing needs; one for each preparation, whose receipt is its name
  * </pre>
  *
@@ -42,6 +43,7 @@ import java.util.regex.Pattern;
  */
 public final class BucketOutput implements DirectoryOutput {
     private static final String PLAN = "plan-";
+    private static final String HOLDER = "holder";
     /** Within a path in an output: the reservation, plan or run record of a job that writes further down. */
     private static final Pattern OF_INNER_JOB =
             Pattern.compile("/" + BucketLayout.HIDDEN + "/|\\.rondo-run-[0-9a-f-]{36}/");
@@ -58,6 +60,7 @@ public final class BucketOutput implements DirectoryOutput {
     private final String reservation;
     private final String hiddenOfAll;
     private final String hidden;
+    private final String ownCopy;
 
     /**
      * @param success the content of the new {@code _SUCCESS}
@@ -84,6 +87,7 @@ public final class BucketOutput implements DirectoryOutput {
         this.reservation = inside + BucketLayout.RESERVATION;
         this.hiddenOfAll = inside + BucketLayout.HIDDEN + "/";
         this.hidden = hiddenOfAll + owner.submission();
+        this.ownCopy = hidden + "/" + HOLDER;
     }
 
     @Override
@@ -97,13 +101,14 @@ public final class BucketOutput implements DirectoryOutput {
             throw exists("It is a file: choose another, or remove it.");
         }
         Optional<Owner> holder = holder(); // first, since a server that ignores conditions would replace it
+        byte[] name = owner.text().getBytes(StandardCharsets.UTF_8);
         if (holder.isEmpty()) {
-            bucket.putIfAbsent(reservation, owner.text().getBytes(StandardCharsets.UTF_8));
-            holder = holder();
+            holder = bucket.putIfAbsent(reservation, name) ? Optional.of(owner) : holder();
         }
         if (!isOurs(holder)) {
             throw ForeignOutput.reservedBy(holder, destination, hiddenOfAll);
         }
+        bucket.put(ownCopy, name); // before the listing, so that of two jobs at least one sees the other
         FaultPoint.OUTPUT_RESERVED.reached();
         List<Entry> objects = BucketLayout.objects(bucket, destination);
         if (objects.stream().anyMatch(object -> isPlan(object) && isOurs(object.uri()))) {
@@ -114,6 +119,11 @@ public final class BucketOutput implements DirectoryOutput {
             return;
         }
         try {
+            Optional<Owner> rival = firstOwner(
+                    objects.stream().filter(object -> !isOurs(object.uri())).toList());
+            if (rival.isPresent()) {
+                throw ForeignOutput.reservedBy(rival, destination, hiddenOfAll);
+            }
             replaced(objects);
         } catch (RondoException e) {
             release();
@@ -124,7 +134,7 @@ public final class BucketOutput implements DirectoryOutput {
 
     /** Returns the objects of the old output, or throws if they may not be replaced or added to. */
     private List<Entry> replaced(List<Entry> objects) {
-        // Servers ignore conditions on deleting, so a late cleaning can take the reservation from a prepared job.
+        // A prepared job may have committed, whatever has become of its reservation.
         if (objects.stream().anyMatch(object -> isPlan(object) && !isOurs(object.uri()))) {
             throw ForeignOutput.reservedBy(Optional.empty(), destination, hiddenOfAll);
         }
@@ -174,7 +184,24 @@ public final class BucketOutput implements DirectoryOutput {
 
     @Override
     public Optional<Owner> holder() throws IOException {
-        return bucket.get(reservation).map(BucketOutput::text).map(Owner::parse);
+        Optional<Owner> named = ownerIn(reservation);
+        return named.isPresent() ? named : firstOwner(bucket.listTree(inside + BucketLayout.HIDDEN));
+    }
+
+    private Optional<Owner> firstOwner(List<Entry> objects) throws IOException {
+        for (Entry object : objects) {
+            if (object.uri().startsWith(hiddenOfAll) && object.uri().endsWith("/" + HOLDER)) {
+                Optional<Owner> named = ownerIn(object.uri());
+                if (named.isPresent()) {
+                    return named;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Owner> ownerIn(String uri) throws IOException {
+        return bucket.get(uri).map(BucketOutput::text).map(Owner::parse);
     }
 
     private boolean isPublished() throws IOException {
@@ -197,7 +224,8 @@ public final class BucketOutput implements DirectoryOutput {
         Plan plan = kept.any() ? planToAdd(files, counters, old) : planToReplace(files, counters, old);
         String receipt = PLAN + UUID.randomUUID();
         bucket.put(hidden + "/" + receipt, Wire.of(Plan.class).encode(plan));
-        if (!isOurs(holder())) { // only now, so that either this or the next job's reservation sees the other
+        // Only now, so that this or the next job's reservation sees the other. Earlier releases made no copy.
+        if (!isOurs(ownerIn(ownCopy)) && !isOurs(ownerIn(reservation))) {
             bucket.delete(List.of(hidden + "/" + receipt));
             throw RondoException.user(
                     "output-reserved",
@@ -357,7 +385,7 @@ public final class BucketOutput implements DirectoryOutput {
                 bucket::abort);
         deleteHidden();
         FaultPoint.OUTPUT_CLEANING.reached();
-        release();
+        deleteReservation();
         deleteHidden(); // of a late preparation that has still seen the reservation
         FaultPoint.OUTPUT_CLEANED.reached();
     }
@@ -367,7 +395,13 @@ public final class BucketOutput implements DirectoryOutput {
     }
 
     private void release() throws IOException {
-        if (isOurs(holder())) {
+        bucket.delete(List.of(ownCopy));
+        deleteReservation();
+    }
+
+    /** Servers ignore conditions on deleting, so a late request may take the next job's. */
+    private void deleteReservation() throws IOException {
+        if (isOurs(ownerIn(reservation))) {
             bucket.delete(List.of(reservation));
         }
     }

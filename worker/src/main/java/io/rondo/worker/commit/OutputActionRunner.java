@@ -8,19 +8,26 @@ import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Runs the steps that the master has chosen for foreign outputs, and passes on those of sinks, which are user code. */
 public final class OutputActionRunner {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final JobMasterClient master;
     private final FileStore store;
@@ -84,18 +91,52 @@ public final class OutputActionRunner {
                                     + "on a shared disk. Write to rondo: or hdfs:, and copy the result with "
                                     + "bin/fs -get.");
         }
+        Storage storage = storages.of(target.uri());
         DirectoryOutput output = DirectoryOutput.of(
-                storages.of(target.uri()),
+                storage,
                 target,
                 new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
         String receipt = "";
         switch (work.action()) {
-            case RESERVE -> output.reserve();
+            case RESERVE -> reserve(output, storage, target);
             case PREPARE -> receipt = prepare(output, work);
             case PUBLISH -> output.publish(work.committed().orElse(""));
             case CLEAN -> output.clean();
         }
         return new Report.OutputDone(work.attempt(), receipt);
+    }
+
+    /** In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. */
+    private void reserve(DirectoryOutput output, Storage storage, OutputTarget target) throws IOException {
+        Set<ForeignOutput.Owner> cleaned = new HashSet<>();
+        while (true) {
+            try {
+                output.reserve();
+                return;
+            } catch (RondoException e) {
+                Optional<ForeignOutput.Owner> ended =
+                        output instanceof BucketOutput && e.code().equals("output-reserved")
+                                ? output.holder().filter(this::hasEnded)
+                                : Optional.empty();
+                if (ended.isEmpty() || !cleaned.add(ended.get())) {
+                    throw e;
+                }
+                DirectoryOutput.of(storage, target, ended.get()).clean();
+            }
+        }
+    }
+
+    /** False in case of doubt, and for the job of another cluster. */
+    private boolean hasEnded(ForeignOutput.Owner holder) {
+        try {
+            return master.call(
+                            WorkerProtocol.HAS_ENDED,
+                            new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
+                            TIMEOUT)
+                    .ended();
+        } catch (RondoException e) {
+            return false;
+        }
     }
 
     private static Report reported(RunOutput work, OutputTarget target, Step step) {

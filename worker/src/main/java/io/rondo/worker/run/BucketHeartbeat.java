@@ -1,6 +1,5 @@
 package io.rondo.worker.run;
 
-import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.time.Clock;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.BucketStorage.Content;
@@ -8,8 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -29,7 +27,7 @@ final class BucketHeartbeat implements Hold {
     private final Clock clock;
     private final String holder = UUID.randomUUID().toString();
     private final LocalWitness witness = LocalWitness.of(holder);
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private Future<?> beating;
 
     private BucketHeartbeat(BucketStorage bucket, String uri, Clock clock) {
         this.bucket = bucket;
@@ -65,9 +63,7 @@ final class BucketHeartbeat implements Hold {
         if (beat.matches()) {
             LocalWitness.forget(beat.group(1));
         }
-        new DaemonThreads("run-heartbeat")
-                .newThread(heartbeat::beatUntilStopped)
-                .start();
+        heartbeat.start();
         return Optional.of(heartbeat);
     }
 
@@ -91,20 +87,14 @@ final class BucketHeartbeat implements Hold {
         return new String(content.bytes(), StandardCharsets.UTF_8);
     }
 
-    private void beatUntilStopped() {
-        try {
-            while (!stopped.await(Heartbeat.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                beat(clock.millis());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private synchronized void start() {
+        beating = Beats.repeat(() -> beat(clock.millis()));
     }
 
     /** Returns false if the bucket cannot be reached. */
     private synchronized boolean beat(long millis) {
         try {
-            Optional<Content> own = stopped.getCount() > 0 ? own() : Optional.empty();
+            Optional<Content> own = beating.isCancelled() ? Optional.empty() : own();
             if (own.isPresent()) {
                 bucket.putIfMatch(uri, own.get().identity(), at(millis));
             }
@@ -118,7 +108,7 @@ final class BucketHeartbeat implements Hold {
     /** Runs the removal of the object between two beats: on some servers, a beat would bring it back. */
     synchronized void during(BucketPlace.Removal removal) throws IOException {
         removal.run();
-        stopped.countDown();
+        beating.cancel(false);
     }
 
     /** Leaves a beat that is too old, or else the witness, so that nobody has to wait. */
@@ -129,6 +119,6 @@ final class BucketHeartbeat implements Hold {
         } else {
             witness.close();
         }
-        stopped.countDown();
+        beating.cancel(false);
     }
 }

@@ -63,14 +63,18 @@ public final class DriverCommit implements AutoCloseable {
         }
     }
 
-    /** Decides and publishes. What cannot be published now stays prepared, for a recovery. */
     public void commit() {
+        commit(BlockedPublication.LOGGED);
+    }
+
+    /** Decides, and publishes until that holds. What is given up stays prepared, for a recovery. */
+    public void commit(BlockedPublication blocked) {
         settled = Optional.empty();
         boolean committed;
         try {
             committed = run.commit(prepared);
             if (committed) {
-                outputs.publish(prepared, run.log());
+                outputs.publish(prepared, run.log(), blocked);
             }
         } catch (IOException | RondoException | ConnectorFailure e) {
             if (run.isTakenOver()) {

@@ -1,6 +1,5 @@
 package io.rondo.worker.run;
 
-import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.time.Clock;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage.Entry;
@@ -8,8 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,7 @@ final class Heartbeat implements Hold {
     private final OutputStorage storage;
     private final String place;
     private final Clock clock;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private Future<?> beating;
     private String beat;
 
     private Heartbeat(OutputStorage storage, String place, Clock clock) {
@@ -78,24 +76,14 @@ final class Heartbeat implements Hold {
         return place + "/" + ALIVE + millis;
     }
 
-    private Heartbeat start() {
-        new DaemonThreads("run-heartbeat").newThread(this::beatUntilClosed).start();
+    private synchronized Heartbeat start() {
+        beating = Beats.repeat(() -> renameTo(clock.millis()));
         return this;
-    }
-
-    private void beatUntilClosed() {
-        try {
-            while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                renameTo(clock.millis());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private synchronized void renameTo(long millis) {
         try {
-            if (closed.getCount() > 0) {
+            if (!beating.isCancelled()) {
                 storage.move(beat, at(millis));
                 beat = at(millis);
             }
@@ -108,6 +96,6 @@ final class Heartbeat implements Hold {
     @Override
     public synchronized void close() {
         renameTo(0);
-        closed.countDown();
+        beating.cancel(false);
     }
 }

@@ -301,7 +301,7 @@ public final class Recovery {
                 if (!leftovers.isEmpty() && !log.isPublished()) {
                     throw new IOException("it has committed, and only its own program can publish " + leftovers.get(0));
                 }
-                outputs.publish(decision, log);
+                outputs.publish(decision, log, BlockedPublication.LOGGED);
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
@@ -312,13 +312,18 @@ public final class Recovery {
         }
     }
 
-    /** A run removes its place after its reservations, so one that outlasts its place will never go by itself. */
+    /** A run removes its place after its reservations, so one that outlasts its place will never go by itself. If
+     * both are in one bucket, the place cannot just be out of sight: the run has ended, and a late request has reserved. */
     private void requireRecord(String uri, ForeignOutput.Owner holder) {
         try {
             Optional<RunPlace> place = sites.namedBy(holder);
             if (place.isPresent()
                     && !place.get().exists()
                     && sites.output(uri).holder().equals(Optional.of(holder))) {
+                if (sites.isInBucket(holder.run()) && place.get().vouchesFor(uri)) {
+                    sites.output(new OutputTarget("", uri, false), holder).clean();
+                    return;
+                }
                 throw RondoException.user(
                         "output-reserved",
                         "The output " + readable(uri) + " is reserved by a run whose record " + readable(holder.run())

@@ -98,7 +98,12 @@ final class RunLog {
 
     /** Whether somebody has taken the run for dead. */
     boolean isTakenOver() throws IOException {
-        return place.has(RECOVERY + 1) || isRemoved();
+        return isTakenOverFrom(0);
+    }
+
+    /** @param recovery its number, or 0 for the run itself */
+    boolean isTakenOverFrom(int recovery) throws IOException {
+        return place.has(RECOVERY + (recovery + 1)) || isRemoved();
     }
 
     boolean isRemoved() throws IOException {

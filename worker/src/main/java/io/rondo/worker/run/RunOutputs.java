@@ -1,7 +1,9 @@
 package io.rondo.worker.run;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.time.Backoff;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.plan.io.ConnectorFailure;
@@ -33,6 +35,7 @@ final class RunOutputs {
     private final RunRecord run;
     private final RunSites sites;
     private final Optional<Sinks> program;
+    private final int recovery;
     private final boolean recovering;
     private final Map<Integer, Participant> sinks;
     /** The sinks whose reservation has not succeeded, as far as this process knows. */
@@ -45,6 +48,7 @@ final class RunOutputs {
         this.run = run;
         this.sites = sites;
         this.program = program;
+        this.recovery = recovery;
         this.recovering = recovery > 0;
         this.sinks = program.map(own -> own.actingFor(run)).orElse(Map.of());
         this.call = (FIRST_ROUND + recovery) << Integer.SIZE;
@@ -87,24 +91,71 @@ final class RunOutputs {
         return new Decision(true, receipts, counters);
     }
 
-    /** Publishes what is not published yet, and notes in the log that all is. */
-    void publish(Decision decision, RunLog log) throws IOException {
+    /** Publishes what is not published yet, however long that takes, and notes in the log that all is. */
+    void publish(Decision decision, RunLog log, BlockedPublication blocked) throws IOException {
         if (log.isPublished()) {
             return; // what has been cleaned cannot tell that it was published
         }
-        for (int i = 0; i < run.outputs().size(); i++) {
-            int output = i;
-            if (sinks.containsKey(output)) {
-                run(number -> sinks.get(output)
-                        .publish(number, decision.committed(output).orElseThrow()));
-                FaultPoint.SINK_PUBLISHED.reached();
-            } else if (RunRecord.isDirectory(run.outputs().get(output))) {
-                publish(
-                        directory(run.outputs().get(output)),
-                        decision.committed(output).orElseThrow());
-            }
+        for (int output = 0; output < run.outputs().size(); output++) {
+            publishUntilItHolds(output, decision, log, blocked);
         }
         log.markPublished(run);
+    }
+
+    private void publishUntilItHolds(int output, Decision decision, RunLog log, BlockedPublication blocked)
+            throws IOException {
+        Backoff pauses = null;
+        while (true) {
+            try {
+                publish(output, decision);
+                return;
+            } catch (IOException | RondoException | ConnectorFailure e) {
+                if (!mayPass(e) || isOvertaken(log)) {
+                    throw e;
+                }
+                pauses = pauses == null ? new Backoff(sites.clock()) : pauses;
+                if (!awaitRetry(blocked, e, pauses.nextMillis())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** A sink is promised its calls whatever it throws. A recovery may be on a machine that lacks a directory. */
+    private boolean mayPass(Exception e) {
+        return e instanceof ConnectorFailure
+                || (!recovering && !(e instanceof RondoException known && known.kind() != ErrorKind.RETRYABLE));
+    }
+
+    /** A sink refuses all calls that are older than a recovery's. */
+    private boolean isOvertaken(RunLog log) {
+        try {
+            return log.isTakenOverFrom(recovery);
+        } catch (IOException e) {
+            return false; // what blocks the output may block the log too
+        }
+    }
+
+    private static boolean awaitRetry(BlockedPublication blocked, Exception e, long millis) {
+        try {
+            return blocked.awaitRetry(
+                    "Committed, but publication is blocked: " + reason(e) + ". Trying again.", millis);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void publish(int output, Decision decision) throws IOException {
+        if (sinks.containsKey(output)) {
+            run(number ->
+                    sinks.get(output).publish(number, decision.committed(output).orElseThrow()));
+            FaultPoint.SINK_PUBLISHED.reached();
+        } else if (RunRecord.isDirectory(run.outputs().get(output))) {
+            publish(
+                    directory(run.outputs().get(output)),
+                    decision.committed(output).orElseThrow());
+        }
     }
 
     private void publish(DirectoryOutput output, String receipt) throws IOException {
@@ -187,7 +238,8 @@ final class RunOutputs {
     /** Why a step has failed, as a clause. */
     static String reason(Exception e) {
         if (e instanceof RondoException known && known.code().equals("destination-in-the-way")) {
-            return known.getMessage().substring(0, known.getMessage().lastIndexOf(". Move ")); // nothing retries here
+            return known.getMessage()
+                    .substring(0, known.getMessage().lastIndexOf(". Move ")); // the caller gives its own advice
         }
         boolean inWords =
                 e instanceof ConnectorFailure || e instanceof RondoException || e.getClass() == IOException.class;

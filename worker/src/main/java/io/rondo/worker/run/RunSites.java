@@ -78,6 +78,10 @@ public final class RunSites {
         return JobStorages.use(storages);
     }
 
+    Clock clock() {
+        return clock;
+    }
+
     boolean isInBucket(String uri) {
         return storages.apply(uri) instanceof BucketStorage;
     }

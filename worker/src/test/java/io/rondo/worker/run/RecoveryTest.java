@@ -252,6 +252,44 @@ class RecoveryTest {
     }
 
     @Test
+    void aSinkIsPublishedUntilThatHoldsWhateverItThrows() throws IOException {
+        World.Runner driver = world.process();
+        driver.prepare(ALL, false);
+        for (int i = 0; i < 10; i++) {
+            world.obstacles.addAll(List.of(new IOException("locked"), new IllegalStateException("locked")));
+        }
+        driver.commit((note, millis) -> note.matches("Committed, but publication is blocked: ledger: .*locked.*"));
+        driver.end();
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aPublicationThatIsGivenUpIsLeftToARecoveryWhichInsistsToo() throws IOException {
+        World.Runner driver = world.process();
+        driver.prepare(ALL, false);
+        world.obstacles.addAll(List.of(new IllegalStateException("locked"), new IllegalStateException("locked")));
+        refusal("publication-failed", () -> driver.commit((note, millis) -> false));
+        driver.end();
+        assertFalse(world.process().prepare(ALL, false));
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
+    void aBlockedPublicationEndsWhenARecoveryHasTakenOver() throws IOException {
+        World.Runner driver = world.process();
+        driver.prepare(ALL, false);
+        world.obstacles.add(new IllegalStateException("locked"));
+        refusal(
+                "outcome-unknown",
+                () -> driver.commit((note, millis) -> {
+                    world.passTime();
+                    return !assertDoesNotThrow(() -> world.process().prepare(ALL, false));
+                }));
+        driver.end();
+        assertOnce(world, ALL, "");
+    }
+
+    @Test
     void aCommittedRunWaitsForItsSinks() throws IOException {
         dieAfterDecision(ALL);
         String said = refusal("recovery-failed", () -> world.process().run("mem:/x/a", true));

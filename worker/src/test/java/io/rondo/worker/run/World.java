@@ -33,6 +33,7 @@ import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -62,6 +64,8 @@ final class World implements Clock {
 
     boolean ledgerRefusesCleaning;
     boolean planningFails;
+    /** What the ledger's next publications throw. */
+    final Queue<Exception> obstacles = new ArrayDeque<>();
 
     /** Of the runs that do not overwrite. */
     SaveMode mode = SaveMode.ERROR_IF_EXISTS;
@@ -127,7 +131,10 @@ final class World implements Clock {
                 }
 
                 @Override
-                public void publish(String prepared) {
+                public void publish(String prepared) throws Exception {
+                    if (!world.obstacles.isEmpty()) {
+                        throw world.obstacles.remove();
+                    }
                     assertEquals("receipt of " + job, prepared);
                     assertTrue(world.open.contains(job), "published after cleaning");
                     if (!world.booked.contains(job)) {
@@ -152,9 +159,9 @@ final class World implements Clock {
     }
 
     /** One run of the job, which dies instead of making more than so many changes. */
-    final class Runner {
+    final class Runner implements Clock {
         private final MemoryFiles storage = new MemoryFiles(files, foreign, this::changing);
-        private final RunSites sites = new RunSites(uri -> storage, SETTINGS, World.this);
+        private final RunSites sites = new RunSites(uri -> storage, SETTINGS, this);
         private int changesLeft;
         private Runnable beforeChange = () -> {};
         private Executor lastStep = Runnable::run;
@@ -163,6 +170,20 @@ final class World implements Clock {
 
         Runner(int changes) {
             this.changesLeft = changes;
+        }
+
+        @Override
+        public long millis() {
+            return millis;
+        }
+
+        /** Asked before a pause, from which a dead process does not wake. */
+        @Override
+        public long nanos() {
+            if (died()) {
+                throw new Death();
+            }
+            return 0;
         }
 
         World world() {
@@ -255,6 +276,10 @@ final class World implements Clock {
 
         void commit() {
             commit.commit();
+        }
+
+        void commit(BlockedPublication blocked) {
+            commit.commit(blocked);
         }
 
         void end() {

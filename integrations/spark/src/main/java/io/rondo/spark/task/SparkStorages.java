@@ -14,7 +14,8 @@ import org.apache.hadoop.fs.FileSystem;
 
 /**
  * The file systems of jobs on Spark: local files as everywhere in Rondo, and all others by Spark's Hadoop, whose
- * settings may hold the credentials. Where that has no file system for buckets, Rondo's own storage serves them.
+ * settings may hold the credentials. Buckets are served by Rondo's own storage, since Hadoop's could commit only by
+ * copying, file by file. If Spark has a file system for them, its settings count.
  */
 public final class SparkStorages {
     /** Why paths in the store are refused, and what to do. */
@@ -43,7 +44,24 @@ public final class SparkStorages {
                                     + "). Check the path, or add the file system's jars to Spark.",
                             e));
         }
-        return new HadoopStorage(scheme, hadoop);
+        return scheme.matches("s3a?")
+                ? Storages.bucketGrants().likeS3a(scheme, name -> setting(hadoop, name))
+                : new HadoopStorage(scheme, hadoop);
+    }
+
+    /** Also from Hadoop's stores of credentials. */
+    private static String setting(Configuration hadoop, String name) {
+        try {
+            char[] value = hadoop.getPassword(name);
+            return value == null ? null : new String(value);
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "bucket-settings-unusable",
+                    "Spark's setting " + name + " cannot be read (" + e.getMessage()
+                            + "). Check its store of credentials.",
+                    e);
+        }
     }
 
     private static Optional<Storage> ownStorage(String scheme) {

@@ -66,6 +66,7 @@ final class JobAccess implements AutoCloseable {
                         ClientProtocol.WORKERS,
                         WorkerProtocol.POLL,
                         WorkerProtocol.REPORT,
+                        WorkerProtocol.HAS_ENDED,
                         LogProtocol.APPEND,
                         QueueProtocol.LIST)
                 .forEach(method -> byRoleAlone(services, method));

@@ -285,6 +285,7 @@ public final class JobMaster implements AutoCloseable {
                                 caller,
                                 new JobCommand.ListManifests(request.job(), request.from()),
                                 WorkerProtocol.Manifests.class))
+                .on(WorkerProtocol.HAS_ENDED, this::hasEnded)
                 .on(
                         WorkerProtocol.DESCRIBE_JOB,
                         (request, caller) -> ask(caller, new JobCommand.Describe(request.job()), JobSubmission.class));
@@ -298,6 +299,13 @@ public final class JobMaster implements AutoCloseable {
                 .orElse(CompletableFuture.completedFuture(0L))
                 .thenCombine(groupsFor(submission), (last, names) -> new JobCommand.Submit(submission, last, names))
                 .thenCompose(submit -> change(caller, submit, ClientProtocol.Submitted.class));
+    }
+
+    private CompletableFuture<WorkerProtocol.Ended> hasEnded(WorkerProtocol.SubmittedJob asked, Caller caller) {
+        return lookup.details(
+                        asked.job(), ask(caller, new JobCommand.Show(asked.job()), ClientProtocol.JobDetails.class))
+                .thenApply(job -> new WorkerProtocol.Ended(job.status().state().isFinal()
+                        && job.submission().submission().equals(asked.submission())));
     }
 
     /** Finding groups may start a process, so it is done only where they can matter. */

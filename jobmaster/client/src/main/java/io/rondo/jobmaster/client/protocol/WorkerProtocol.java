@@ -38,6 +38,10 @@ public final class WorkerProtocol {
     public static final RpcMethod<DescribeJob, JobSubmission> DESCRIBE_JOB = new RpcMethod<>(
             "jobmaster/describe-job", DescribeJob.class, JobSubmission.class, Set.of(PeerRole.WORKER, PeerRole.TASK));
 
+    /** Whether a job that still holds an output has ended, and so has taken all its steps. */
+    public static final RpcMethod<SubmittedJob, Ended> HAS_ENDED =
+            new RpcMethod<>("jobmaster/has-ended", SubmittedJob.class, Ended.class, Set.of(PeerRole.WORKER));
+
     /** A new key and certificate for the process of a job's tasks. Served only on a cluster with certificates. */
     public static final RpcMethod<DescribeJob, TaskCertificate> CERTIFY_TASKS = new RpcMethod<>(
             "jobmaster/certify-tasks", DescribeJob.class, TaskCertificate.class, Set.of(PeerRole.WORKER));
@@ -266,6 +270,11 @@ public final class WorkerProtocol {
     public record MapLocation(AttemptId attempt, String worker, String host, String bulk) {}
 
     public record DescribeJob(String job) {}
+
+    /** @param submission tells the job from that of another cluster with the same id */
+    public record SubmittedJob(String job, String submission) {}
+
+    public record Ended(boolean ended) {}
 
     /** @param pem the private key and its chain */
     public record TaskCertificate(String pem) {}

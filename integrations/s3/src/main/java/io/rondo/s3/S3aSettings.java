@@ -1,0 +1,80 @@
+package io.rondo.s3;
+
+import io.rondo.base.error.RondoException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/**
+ * What the settings of Hadoop's S3A say about one bucket.
+ *
+ * @param hadoop gives a setting's value, or null
+ */
+record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
+    /** To go on without one of these would write as somebody else, or less protected than was asked. */
+    private static final List<String> UNSUPPORTED =
+            List.of("assumed.role.arn", "encryption.algorithm", "server-side-encryption-algorithm", "acl.default");
+
+    /** Amazon's global endpoint, which Spark fills in when there is none. */
+    private static final String DEFAULT_ENDPOINT = "s3.amazonaws.com";
+
+    /** Equal for equal keys, so that the tasks of an executor share a client. */
+    private record Fixed(AwsCredentials resolveCredentials) implements AwsCredentialsProvider {}
+
+    /** @param otherwise counts for what these settings leave open */
+    Access over(Access otherwise) {
+        for (String name : UNSUPPORTED) {
+            if (get(name).isPresent()) {
+                throw unusable("Rondo uses its own client for the bucket " + bucket + ", which does not support fs.s3a."
+                        + name + ". Unset it, and use an AWS profile or the bucket's own defaults instead.");
+            }
+        }
+        return new Access(
+                endpoint().or(otherwise::endpoint),
+                get("endpoint.region").or(otherwise::region),
+                credentials().orElse(otherwise.credentials()));
+    }
+
+    private Optional<URI> endpoint() {
+        String scheme = get("connection.ssl.enabled").orElse("true").equalsIgnoreCase("false") ? "http://" : "https://";
+        return get("endpoint")
+                .filter(text -> !text.equals(DEFAULT_ENDPOINT))
+                .map(text -> AwsConfiguration.parse(text.contains("://") ? text : scheme + text)
+                        .orElseThrow(() -> unusable("fs.s3a.endpoint is neither a host nor a URL such as"
+                                + " https://HOST or http://HOST:PORT. Correct it in Spark's settings.")));
+    }
+
+    private Optional<AwsCredentialsProvider> credentials() {
+        if (get("aws.credentials.provider").orElse("").matches("[\\w.]*\\.Anonymous\\w*")) {
+            return Optional.of(new Fixed(AnonymousCredentialsProvider.create().resolveCredentials()));
+        }
+        return get("access.key").flatMap(id -> get("secret.key").map(secret -> new Fixed(key(id, secret))));
+    }
+
+    private AwsCredentials key(String id, String secret) {
+        Optional<String> token = get("session.token");
+        return token.isPresent()
+                ? AwsSessionCredentials.create(id, secret, token.get())
+                : AwsBasicCredentials.create(id, secret);
+    }
+
+    private Optional<String> get(String name) {
+        return Stream.of("fs.s3a.bucket." + bucket + "." + name, "fs.s3a." + name)
+                .map(hadoop)
+                .filter(value -> value != null)
+                .findFirst()
+                .map(String::strip)
+                .filter(value -> !value.isEmpty());
+    }
+
+    private static RondoException unusable(String message) {
+        return RondoException.user("bucket-settings-unusable", message);
+    }
+}
