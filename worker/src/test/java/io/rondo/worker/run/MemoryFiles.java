@@ -50,7 +50,7 @@ record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Set<String> f
 
     @Override
     public List<FileSlice> blocks(Entry file) {
-        throw new UnsupportedOperationException();
+        return List.of(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of()));
     }
 
     @Override

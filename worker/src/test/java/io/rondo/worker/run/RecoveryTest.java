@@ -45,6 +45,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that die or pause, on a file system in memory. {@code KilledRunsTest} has real processes, locks and tables. */
@@ -170,6 +171,19 @@ class RecoveryTest {
         doomed.end();
         assertTrue(world.files.keySet().stream().anyMatch(path -> path.endsWith("/decision")));
         world.passTime();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OVERWRITE", "APPEND", "OVERWRITE_PARTITIONS"})
+    void aCommittedRunThatHasReadItsOutputIsNotAppliedTwice(SaveMode mode) throws IOException {
+        world.process().run("mem:/x/a", false);
+        world.files.put("mem:/x/a/part-m-00000", Optional.of("1\n".getBytes(StandardCharsets.UTF_8)));
+        world.mode = mode;
+        world.input = Optional.of("mem:/x/a");
+        world.process().dyingBeforeExit().run("mem:/x/a", false);
+        world.files.put("mem:/x/a/part-m-00001", Optional.of("2\n".getBytes(StandardCharsets.UTF_8))); // its result
+        assertFalse(world.process().prepare("mem:/x/a", false));
+        assertTrue(world.process().prepare("mem:/x/a", false), "once that was reported, it is a new job");
     }
 
     @Test

@@ -70,6 +70,9 @@ final class World implements Clock {
     /** Of the runs that do not overwrite. */
     SaveMode mode = SaveMode.ERROR_IF_EXISTS;
 
+    /** What the job reads beside its numbers. */
+    Optional<String> input = Optional.empty();
+
     private final Map<String, Long> latestCalls = new HashMap<>();
     private long millis = Heartbeat.DEAD_AFTER.toMillis();
 
@@ -87,6 +90,10 @@ final class World implements Clock {
         @Override
         public void define(Plan plan, Args args) {
             Dataset<Long, Long> numbers = plan.read(Range.of(1, 1)).mapWithKey((number, nothing) -> number);
+            Optional<String> input = CURRENT.get().world().input;
+            if (input.isPresent()) {
+                numbers = numbers.union(plan.read(Text.lines(input.get())).mapWithKey((offset, line) -> offset));
+            }
             for (int i = 1; i < args.size(); i++) {
                 args.get(i); // an unused argument would be refused
             }
