@@ -12,12 +12,16 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.JobFailed;
+import io.rondo.client.Jobs;
+import io.rondo.client.PortableProgram;
 import io.rondo.client.Rondo;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.planner.WholeFiles;
+import io.rondo.formats.Parquet;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.minicluster.MiniCluster;
@@ -567,6 +571,36 @@ class BucketCommitTest {
             assertOnly(read(output), "after replacing what was read");
             rondo.run(Copy.class, output, alias + "2");
             assertEquals(100, String.join("", read(output + "2")).lines().count());
+        }
+    }
+
+    record Sale(long day, String run) {}
+
+    private PortableProgram sales(String column, int days, String run) {
+        String path = output;
+        return plan -> plan.read(Range.of(days, 1))
+                .mapWithKey((day, nothing) -> new Sale(day, run))
+                .write(Parquet.rows(path), column, Sale::day);
+    }
+
+    @Test
+    void wholeJobsAddToPartitionsAndReplaceThem() throws Exception {
+        String path = output;
+        try (Rondo rondo = Rondo.embedded(Map.of())) {
+            Jobs appending = rondo.mode(SaveMode.APPEND);
+            appending.run(sales("day", 2, "a"));
+            appending.run(sales("day", 2, "b"));
+            rondo.mode(SaveMode.OVERWRITE_PARTITIONS).run(sales("day", 1, "c"));
+            assertEquals(
+                    "output-differs",
+                    assertThrows(JobFailed.class, () -> appending.run(sales("month", 1, "d")))
+                            .code());
+            assertEquals(
+                    List.of("0c", "1a", "1b"),
+                    rondo.collect(plan -> plan.read(Parquet.rows(path, Sale.class))
+                            .map(sale -> sale.day() + sale.run())
+                            .sortedBy(text -> text)));
+            assertEquals(4, server.keys(bucket).size());
         }
     }
 
