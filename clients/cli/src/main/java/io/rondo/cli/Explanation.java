@@ -13,13 +13,20 @@ import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.JobPlanner;
 import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.News;
 import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planner.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** {@code bin/submit --explain}: plans a job as for a run and prints its stages and columns. It starts and writes nothing. */
 final class Explanation {
+    private static final int MAX_FILES = 10;
+
     private Explanation() {}
 
     /** A cluster that the settings name is asked for the sizes of the inputs. */
@@ -51,20 +58,55 @@ final class Explanation {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
-            StageGraph graph = planner.stages(request);
+            JobPlanner.Explained job = planner.explain(request);
+            StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
             ColumnReport columns =
                     graph.sizes().batches() && !spark ? ColumnReport.of(graph.plan()) : ColumnReport.EMPTY;
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "
-                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + columns.text(),
+                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + columns.text()
+                            + text(job.news()),
                     new JsonObject()
                             .with("name", name)
                             .with("plan", report.json())
-                            .with("columns", columns.json()));
+                            .with("columns", columns.json())
+                            .with(
+                                    "incremental",
+                                    job.news().stream().map(Explanation::json).toList()));
         } finally {
             thread.setContextClassLoader(before);
         }
+    }
+
+    private static String text(List<News> all) {
+        List<String> lines = new ArrayList<>();
+        for (News news : all) {
+            lines.add(news.input() + " has " + news.summary() + ", according to the position " + news.position() + ".");
+            news.files().stream().limit(MAX_FILES).forEach(uri -> lines.add("  " + PositionDirectory.readable(uri)));
+            if (news.files().size() > MAX_FILES) {
+                lines.add("  and " + Quantities.count(news.files().size() - MAX_FILES) + " more");
+            }
+            if (news.reserved()) {
+                lines.add("Another run has reserved that position. If it commits, less will be new.");
+            }
+        }
+        if (!all.isEmpty() && all.stream().noneMatch(News::any)) {
+            lines.add("Nothing is new, so no job would run.");
+        }
+        return lines.stream()
+                .map(line -> "\n" + ControlCharacters.escaped(line))
+                .collect(Collectors.joining());
+    }
+
+    private static JsonObject json(News news) {
+        return new JsonObject()
+                .with("input", news.input())
+                .with("position", news.position())
+                .with("reserved", news.reserved())
+                .with("nothingNew", !news.any())
+                .with("summary", news.summary())
+                .with("files", news.files());
     }
 }

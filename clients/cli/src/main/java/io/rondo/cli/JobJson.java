@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.JsonObject;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -65,6 +66,9 @@ final class JobJson {
         fields.with("counters", new TreeMap<>(status.counters()));
         if (status.counters().containsKey(CounterNames.REJECTED_ROWS)) {
             fields.with("rejects", status.counters().get(CounterNames.REJECTED_ROWS));
+        }
+        if (IdleRuns.isIdle(status.job())) {
+            fields.with("nothingNew", true);
         }
         if (status.failure() != null) {
             fields.with("failure", failure(status.failure()));

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.text.Quantities;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.ExitCode;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.FailureText;
@@ -38,6 +39,9 @@ final class JobReport {
      * The result of a finished job: its outputs and counters, or the first failure with its position, worker and log.
      */
     static String ending(JobStatus status, List<OutputTarget> outputs) {
+        if (IdleRuns.isIdle(status.job())) {
+            return ControlCharacters.escaped(status.note());
+        }
         StringBuilder text = new StringBuilder();
         if (status.state() == JobState.SUCCEEDED) {
             text.append(status.job())
@@ -238,7 +242,7 @@ final class JobReport {
         }
         boolean refused = end.failure() != null
                 && end.failure().kind().equals(ErrorKind.USER.name())
-                && end.failure().code().matches("(input|output|bucket)-.*|no-such-bucket|file-corrupt");
+                && end.failure().code().matches("(input|output|bucket|position)-.*|no-such-bucket|file-corrupt");
         return refused ? ExitCode.BAD_USE : ExitCode.FAILED;
     }
 }

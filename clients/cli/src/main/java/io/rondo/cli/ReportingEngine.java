@@ -4,6 +4,7 @@ import io.rondo.base.text.Terminal;
 import io.rondo.client.JobFailed;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.ForwardingEngine;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -75,7 +76,9 @@ final class ReportingEngine extends ForwardingEngine {
         if (job == null) {
             return;
         }
-        job.display().show(status);
+        if (!IdleRuns.isIdle(status.job())) {
+            job.display().show(status);
+        }
         if (status.state().isFinal()) {
             hook.ended(status.job());
             job.display().end();

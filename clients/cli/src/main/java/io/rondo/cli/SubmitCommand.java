@@ -9,11 +9,13 @@ import io.rondo.cli.source.ProgramPacker;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobOptions;
+import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
@@ -87,6 +89,10 @@ public final class SubmitCommand extends Command {
         options.addOption(option("append", null, "add the job's files to existing output directories"));
         options.addOption(
                 option("overwrite-partitions", null, "replace only the directories by value that the job writes to"));
+        options.addOption(
+                option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
+        options.addOption(
+                option("changed-files", "fail|skip|read", "what to do with a file that has changed since it was read"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors"));
 
@@ -150,6 +156,15 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("max-rejects")) {
             engine.put(SettingKey.MAX_REJECTS.key(), line.getOptionValue("max-rejects"));
         }
+        if (line.hasOption("incremental")) {
+            if (line.getOptionValue("incremental").isEmpty()) { // as from an unset variable, and all would be read
+                throw new UsageException("--incremental needs the path at which the position is kept.", null);
+            }
+            engine.put(SettingKey.INCREMENTAL.key(), line.getOptionValue("incremental"));
+        }
+        if (line.hasOption("changed-files")) {
+            engine.put(SettingKey.CHANGED_FILES.key(), line.getOptionValue("changed-files"));
+        }
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
             Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
@@ -194,7 +209,7 @@ public final class SubmitCommand extends Command {
                 return print(
                         onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
             }
-            Engine opened = engine.get();
+            Engine opened = new IdleRuns(engine.get());
             if (!workflow) { // which may run any number of jobs, and remove their outputs
                 opened.removeRecordsBy(lastStep);
             }
@@ -271,6 +286,12 @@ public final class SubmitCommand extends Command {
             throw new UsageException(
                     "A workflow runs in this process and ends with it, so it cannot have --detach.", null);
         }
+        if (line.hasOption("incremental")) {
+            throw new UsageException(
+                    "A position is committed with one job, and a workflow has several, so it cannot have --incremental."
+                            + " Call Input.incremental in the job that writes the results.",
+                    null);
+        }
         for (String word : words.arguments()) {
             if (word.matches("-D(.+=.*)?")
                     || (word.startsWith("--") && options().hasLongOption(word.replaceFirst("=.*", "")))) {
@@ -307,12 +328,13 @@ public final class SubmitCommand extends Command {
         ExitCode exit = ExitCode.SUCCEEDED;
         try {
             Job job = run.withOptions(rondo.job(program, run.arguments())).submit();
-            if (run.line().hasOption("detach")) {
+            if (run.line().hasOption("detach") && !IdleRuns.isIdle(job.id())) {
                 run.interruption().over();
                 print(json ? JobJson.submitted(job.id()) : job.id());
                 return exit;
             }
-            boolean sifted = job.await().counters().containsKey(CounterNames.REJECTED_ROWS);
+            JobResult result = job.await();
+            boolean sifted = result.nothingNew() || result.counters().containsKey(CounterNames.REJECTED_ROWS);
             if (!sifted && run.line().hasOption("rejects") && !run.line().hasOption("quiet")) {
                 System.err.println("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
             }

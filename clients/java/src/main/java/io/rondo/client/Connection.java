@@ -6,9 +6,11 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.engine.connector.HeldResources;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.position.Position;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,9 +43,9 @@ final class Connection implements AutoCloseable {
     private volatile boolean closed;
 
     Connection(Engine engine) {
-        this.engine = engine;
+        this.engine = new IdleRuns(engine);
         this.jars = new JobJars(engine.embedded());
-        this.listeners = new ProgressListeners(engine);
+        this.listeners = new ProgressListeners(this.engine);
     }
 
     Engine engine() {
@@ -99,13 +101,17 @@ final class Connection implements AutoCloseable {
         temporary.remove(outputs);
     }
 
-    /** @param hints settings for workers that users cannot give */
+    /**
+     * @param hints settings for workers that users cannot give
+     * @param temporaryResult whether the job's result is an output that ends with the client
+     */
     Job submit(
             LoadedProgram program,
             List<String> arguments,
             List<Path> code,
             Options options,
-            Map<String, String> hints) {
+            Map<String, String> hints,
+            boolean temporaryResult) {
         JobRequest plain = JobRequest.of(
                 program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.mode());
         Map<String, String> settings = new HashMap<>(plain.settings());
@@ -124,7 +130,11 @@ final class Connection implements AutoCloseable {
                 plain.user());
         HeldResources resources = new HeldResources();
         try {
-            String job = start(resources.collect(() -> engine.prepare(request)));
+            Engine.PreparedJob prepared = resources.collect(() -> engine.prepare(request));
+            if (temporaryResult) {
+                refuseIncremental(prepared);
+            }
+            String job = start(prepared);
             if (!resources.isEmpty()) {
                 holdUntilEnd(job, resources);
             }
@@ -132,6 +142,14 @@ final class Connection implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             resources.close();
             throw e;
+        }
+    }
+
+    private static void refuseIncremental(Engine.PreparedJob job) {
+        if (job.outputs().isEmpty() // only a run without news has none
+                || job.outputs().stream().anyMatch(output -> output.name().startsWith(Position.OUTPUT))) {
+            throw new IllegalPlan("store and collect take no incremental input: its position would be committed, and a"
+                    + " crash would then lose the rows. Write them to an output in the same job.");
         }
     }
 

@@ -24,6 +24,14 @@ public interface JobOptions<T> {
         return setting(SettingKey.QUEUE.key(), name);
     }
 
+    /** Reads only the files that no committed run has read, like {@code --incremental}. */
+    default T incremental(String position) {
+        if (position.isEmpty()) {
+            throw new IllegalArgumentException("incremental needs the path at which the position is kept.");
+        }
+        return setting(SettingKey.INCREMENTAL.key(), position);
+    }
+
     /** Replaces outputs that exist, at the moment of the commit. */
     T overwrite();
 

@@ -14,6 +14,11 @@ public record JobResult(String job, Map<String, Long> counters) {
         counters = Map.copyOf(counters);
     }
 
+    /** Whether no job has run and nothing has changed, since the incremental inputs had nothing new. */
+    public boolean nothingNew() {
+        return counters.containsKey(CounterNames.NOTHING_NEW);
+    }
+
     /** A counter's sum; 0 if nobody has counted. */
     public long counter(String group, String name) {
         return counters.getOrDefault(CounterNames.joined(group, name), 0L);

@@ -129,7 +129,8 @@ class JobRunner implements Jobs {
                             LambdaProgram.arguments(owner, encoded, output),
                             jars,
                             options,
-                            Map.of(JobSubmission.SHARED_CLASSES, temporary.id()));
+                            Map.of(JobSubmission.SHARED_CLASSES, temporary.id()),
+                            !output.isEmpty());
                 }
             }));
         } finally {

@@ -20,6 +20,7 @@ import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.IdleRuns;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.zookeeper.EmbeddedZooKeeper;
@@ -97,6 +98,8 @@ public final class MiniCluster implements AutoCloseable {
     private final Storages storages;
     private final JobClient jobs;
     private final Rondo client;
+    /** Knows the runs of that client that have started no job. */
+    private final Engine clientEngine;
 
     private final boolean embedded;
 
@@ -158,7 +161,8 @@ public final class MiniCluster implements AutoCloseable {
             for (int i = 0; i < shape.workers(); i++) {
                 startWorker(i);
             }
-            client = closer.add(Rondo.on(engine()));
+            clientEngine = new IdleRuns(engine());
+            client = closer.add(Rondo.on(clientEngine));
         } catch (RuntimeException e) {
             close(); // stops the daemons that were already started
             throw e;
@@ -357,7 +361,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Runs a job to its end, whatever that is: for tests of failures. */
     public JobStatus outcome(TestJob job) {
-        return jobs.await(submit(job), status -> {});
+        return clientEngine.await(submit(job));
     }
 
     /** Submits a program from this class path and returns the job's id. */

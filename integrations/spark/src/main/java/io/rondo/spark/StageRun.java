@@ -56,7 +56,7 @@ final class StageRun {
         this.description = driver.spark()
                 .broadcast(JobDescription.WIRE.encode(new JobDescription(
                         submission,
-                        new JobFile(planned.splits(), planned.graph().sizes()))));
+                        new JobFile(planned.splits(), planned.graph().sizes(), planned.positions()))));
         this.results = driver.spark().sc().collectionAccumulator();
     }
 

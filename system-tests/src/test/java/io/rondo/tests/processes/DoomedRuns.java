@@ -6,6 +6,7 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.cli.SubmitCommand;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
 
 /**
  * A process that runs jobs without a cluster until it is killed. It takes a directory, a database's URL, and a word
- * {@code NAME:WHEN} for each job. If WHEN is a fault point, the job stops there for ever; if it is a number, the job goes
+ * {@code NAME:WHEN} for each job. If WHEN is a fault point, the job stops there for ever, and with {@code #N} after it, the Nth time; if it is a number, the job goes
  * on after so many points. Either way the process then prints a line.
  */
 final class DoomedRuns {
@@ -62,14 +63,31 @@ final class DoomedRuns {
         }
     }
 
+    /** Appends the numbers in the new files of NAME/in to the table NAME and to a directory. */
+    static final class NewRows implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String directory = args.get(0) + "/" + args.get(2);
+            String position =
+                    args.get(2).contains("bucket") ? System.getProperty(BUCKET) + "/" + args.get(2) : directory;
+            plan.read(Text.lines(directory + "/in").incremental(position + "/position"))
+                    .map(line -> new Row(Long.parseLong(line)))
+                    .write(Text.values(directory + "/out").mode(SaveMode.APPEND))
+                    .write(Jdbc.database(args.get(1))
+                            .password(() -> Postgres.PASSWORD)
+                            .table(args.get(2), Row.class));
+        }
+    }
+
     static Rondo engine(String directory) {
         return Rondo.embedded(Map.of("rondo.run-directory", directory + "/runs"));
     }
 
-    /** A job whose name begins with "overwrite" may replace its outputs. */
+    /** A job whose name begins with "overwrite" may replace its outputs, and one with "new" is incremental. */
     static JobResult run(Rondo rondo, String directory, String url, String name)
             throws JobFailed, InterruptedException {
-        return (name.startsWith("overwrite") ? rondo.overwrite() : rondo).run(Job.class, directory, url, name);
+        return (name.startsWith("overwrite") ? rondo.overwrite() : rondo)
+                .run(name.startsWith("new") ? NewRows.class : Job.class, directory, url, name);
     }
 
     public static void main(String[] args) {
@@ -114,9 +132,12 @@ final class DoomedRuns {
                 }
             };
         }
+        String[] place = (when + "#1").split("#");
+        AtomicInteger left = new AtomicInteger(Integer.parseInt(place[1]));
         AtomicBoolean stopped = new AtomicBoolean();
         return point -> {
-            if (point == FaultPoint.valueOf(when) && !stopped.getAndSet(true)) {
+            if (point == FaultPoint.valueOf(place[0]) && left.decrementAndGet() == 0) {
+                stopped.set(true);
                 out.println(REACHED);
             }
             if (stopped.get() && isOfJob(point)) {

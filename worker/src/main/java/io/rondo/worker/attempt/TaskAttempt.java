@@ -87,12 +87,19 @@ final class TaskAttempt implements TaskHost {
                 shuffles;
                 outputs) {
             try {
+                if (hasPositions() && id.task() == 0) {
+                    PositionWriter.write(code, services.storages(), outputs);
+                }
                 input = openInput();
                 return runPipeline();
             } catch (IOException e) {
                 throw shuffles.cause(e);
             }
         }
+    }
+
+    private boolean hasPositions() {
+        return stage.index() == 0 && !code.file().positions().isEmpty();
     }
 
     private TaskInput openInput() throws IOException, InterruptedException {
@@ -148,7 +155,7 @@ final class TaskAttempt implements TaskHost {
             countShuffles(output, counters);
         }
         ChunkRef manifest = null;
-        if (!stage.outputs().isEmpty()) {
+        if (!stage.outputs().isEmpty() || hasPositions()) {
             counters.put("rondo.output-records", records(written));
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(attempt.times()); // finishing the files may take most of the time

@@ -12,6 +12,7 @@ import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.BucketStorage.Content;
 import io.rondo.plan.storage.BucketStorage.Upload;
+import io.rondo.plan.storage.HiddenNames;
 import io.rondo.plan.storage.Storage.Entry;
 import io.rondo.worker.commit.ForeignOutput.Owner;
 import java.io.ByteArrayOutputStream;
@@ -92,7 +93,7 @@ public final class BucketOutput implements DirectoryOutput {
 
     @Override
     public String hiddenPrefix() {
-        return ForeignOutput.hiddenBeside(destination);
+        return HiddenNames.beside(destination);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.plan.storage.HiddenNames;
 import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage.Entry;
 import java.io.IOException;
@@ -80,11 +81,6 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String sibling;
     private final String reserved;
     private final String claim;
-    /** An escaped byte in a URI. */
-    private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
-    /** Longest name of an output, in bytes, that leaves room for the additions. */
-    private static final int MAX_NAME = 200;
-
     private final String hidden;
     private final String old;
     private final String adding;
@@ -124,30 +120,12 @@ public final class ForeignOutput implements DirectoryOutput {
         this.owner = owner;
         this.overwrite = target.overwrite();
         this.kept = target.kept();
-        this.sibling = hiddenBeside(destination);
-        this.reserved = sibling + "reserved";
+        this.sibling = HiddenNames.beside(destination);
+        this.reserved = sibling + HiddenNames.RESERVED;
         this.claim = sibling + "claim-" + owner.submission();
         this.hidden = sibling + owner.submission();
-        this.old = sibling + "old-" + owner.submission();
+        this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + "adding-" + owner.submission();
-    }
-
-    static String hiddenBeside(String destination) {
-        int name = destination.lastIndexOf('/') + 1;
-        return destination.substring(0, name) + "." + shortened(destination.substring(name)) + ".rondo-";
-    }
-
-    /**
-     * Replaces a long name by a digest: file systems allow names of 255 bytes, and hidden directories have the output's
-     * name with additions.
-     *
-     * @param name the last part of a URI
-     */
-    private static String shortened(String name) {
-        byte[] bytes = ESCAPED.matcher(name).replaceAll("x").getBytes(StandardCharsets.UTF_8);
-        return bytes.length <= MAX_NAME
-                ? name
-                : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.rondo.worker.run;
 
 import io.rondo.api.io.FileSlice;
+import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.engine.planner.PlanningListener;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -32,6 +34,8 @@ public final class RunStart implements PlanningListener {
     /** Without the files in the job's own outputs, which its commit changes: a run that repeats it finds others. */
     private List<InputSplit> splits;
 
+    private boolean incremental;
+
     private boolean readsOutput;
 
     /** @param lastStep takes the step after which a job that has succeeded is a new one */
@@ -51,6 +55,24 @@ public final class RunStart implements PlanningListener {
         sinks = own.groups();
         finished = recovery.before(directories, own);
         return !finished.isEmpty();
+    }
+
+    @Override
+    public void incremental(List<String> positions) {
+        incremental = true;
+        for (String uri : positions) {
+            if (StoreUri.isInStore(uri)) {
+                throw RondoException.user(
+                        "position-unusable",
+                        "The position " + uri + " would end with this process, so the next run would read everything"
+                                + " again. Name a cluster with --cluster, or keep it in a local directory or in s3:.");
+            }
+        }
+    }
+
+    @Override
+    public void nothingNew() {
+        recovery.forgetFinished();
     }
 
     @Override
@@ -85,6 +107,9 @@ public final class RunStart implements PlanningListener {
     }
 
     private Optional<JobStatus> repeated(JobSubmission submission) {
+        if (incremental) {
+            return Optional.empty(); // it was planned from the position that the recovery has published
+        }
         if (finished.isEmpty() || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
             return Optional.empty();
         }

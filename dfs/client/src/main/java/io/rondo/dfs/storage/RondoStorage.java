@@ -13,8 +13,10 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.plan.storage.WritableStorage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /** The store as a job's input and for the files of sinks, scheme {@code rondo}. Files are identified by {@link FileIdentity}. */
 public final class RondoStorage implements WritableStorage {
@@ -57,6 +59,19 @@ public final class RondoStorage implements WritableStorage {
         return store.listWithChunks(StoreUri.path(uri)).stream()
                 .map(file -> entry(file.status(), FileIdentity.of(file)))
                 .toList();
+    }
+
+    /** The checksums of its chunks. Its inode would not do: that changes when a job adds to its directory. */
+    @Override
+    public String stamp(Entry file) {
+        List<ChunkRef> chunks = FileIdentity.parse(file.identity())
+                .chunks()
+                .orElseGet(() -> store.listWithChunks(StoreUri.path(file.uri())).stream()
+                        .flatMap(listed -> listed.chunks().stream())
+                        .toList());
+        CRC32C all = new CRC32C();
+        chunks.forEach(chunk -> all.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, chunk.crc())));
+        return Long.toHexString(all.getValue());
     }
 
     @Override

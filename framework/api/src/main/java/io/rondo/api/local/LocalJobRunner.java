@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * and part files named and written as on a cluster. A byte view is overwritten as soon as it is no longer valid, so
  * that code that keeps one too long shows at once.
  *
- * <p>Paths are local files. Sinks are written and committed for real. The artifact {@code rondo-minicluster} must be on
+ * <p>Paths are local files. Sinks are written and committed for real. An incremental input is read whole, and its position is neither read nor written. The artifact {@code rondo-minicluster} must be on
  * the class path.
  */
 public final class LocalJobRunner {

@@ -1,6 +1,7 @@
 package io.rondo.engine.planner;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.storage.Storage.Entry;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class InputFiles {
     private final Function<String, Storage> storages;
     private final Function<String, String> resolve;
     private final BucketOutputs.Versions versions;
+    private final boolean drained;
     private Listings listings;
     private TableDirectories tables;
     private BucketOutputs outputs;
@@ -34,11 +36,19 @@ final class InputFiles {
      * @param resolve turns a path of the program into a URI
      */
     InputFiles(Function<String, Storage> storages, Function<String, String> resolve) {
-        this(storages, resolve, new BucketOutputs.Versions());
+        this(storages, resolve, new BucketOutputs.Versions(), false);
     }
 
-    /** @param versions shared by the inputs of a job */
-    InputFiles(Function<String, Storage> storages, Function<String, String> resolve, BucketOutputs.Versions versions) {
+    /**
+     * @param versions shared by the inputs of a job
+     * @param drained whether a pattern may match nothing, and a bucket lack a directory, which ends with its last file
+     */
+    InputFiles(
+            Function<String, Storage> storages,
+            Function<String, String> resolve,
+            BucketOutputs.Versions versions,
+            boolean drained) {
+        this.drained = drained;
         this.versions = versions;
         this.storages = storages;
         this.resolve = resolve;
@@ -96,7 +106,7 @@ final class InputFiles {
                         .forEach(found -> matching.putIfAbsent(found.file().uri(), found));
             }
         }
-        if (matching.isEmpty() && !matchesHidden(path)) {
+        if (matching.isEmpty() && !mayBeEmpty(path) && !matchesHidden(path)) {
             throw RondoException.user(
                     "input-missing",
                     GlobPattern.wildcard(path) >= 0
@@ -107,6 +117,11 @@ final class InputFiles {
             collect(found, files);
         }
         return outputs.whole(files);
+    }
+
+    private boolean mayBeEmpty(String path) {
+        return drained
+                && (GlobPattern.wildcard(path) >= 0 || storages.apply(resolve.apply(path)) instanceof BucketStorage);
     }
 
     /** A directory with nothing but _SUCCESS is a day without data, also if it is read with a wildcard. */

@@ -2,11 +2,15 @@ package io.rondo.engine.planner;
 
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.Increment;
+import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Source;
+import io.rondo.api.io.Split;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.planner.InputFiles.Found;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
@@ -22,8 +26,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the
@@ -62,13 +69,28 @@ public final class InputSplitter {
 
     /** @param resolve turns a path of the plan into a URI */
     public List<InputSplit> split(JobPlan plan, Function<String, String> resolve) {
+        return split(plan, resolve, input -> Optional.empty(), input -> Optional.empty());
+    }
+
+    /** The same with only what is new in the incremental inputs. */
+    List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments) {
+        return split(plan, resolve, increments::files, increments::splits);
+    }
+
+    private List<InputSplit> split(
+            JobPlan plan,
+            Function<String, String> resolve,
+            IntFunction<Optional<List<Found>>> newFiles,
+            IntFunction<Optional<List<? extends Split>>> newSplits) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
             if (description.source().isPresent()) {
-                splits.addAll(fromSource(input, description.source().get()));
+                splits.addAll(fromSource(input, description.source().get(), newSplits.apply(input)));
             } else {
-                splits.addAll(fromFiles(input, description.files().orElseThrow(), resolve));
+                Input<?, ?> files = description.files().orElseThrow();
+                splits.addAll(
+                        fromFiles(input, files, newFiles.apply(input).orElseGet(() -> list(files, resolve, false))));
             }
         }
         requireTaskLimit(splits.size());
@@ -84,10 +106,28 @@ public final class InputSplitter {
         }
     }
 
-    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source) {
+    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source, Optional<List<? extends Split>> known) {
+        return asking(
+                source,
+                () -> known.isPresent()
+                        ? SourceSplits.of(input, source, known.get(), InputSplitter::requireTaskLimit)
+                        : SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit));
+    }
+
+    /** What a source has after a position. */
+    Increment<?> increment(IncrementalSource<?, ?, ?> source, Optional<String> position) {
+        return asking(
+                source,
+                () -> ConnectorFailure.calling(
+                        source.name(),
+                        () -> Objects.requireNonNull(
+                                source.splitsAfter(position, splitBytes), "splitsAfter returned null")));
+    }
+
+    private <T> T asking(Source<?, ?, ?> source, Supplier<T> question) {
         JobStorages.Use files = JobStorages.use(storages);
         try (files) {
-            return SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit);
+            return question.get();
         } catch (ConnectorFailure e) {
             throw new RondoException(ErrorKind.USER, "input-unreadable", "Cannot read " + e.getMessage(), e);
         } catch (LinkageError e) {
@@ -100,26 +140,39 @@ public final class InputSplitter {
         }
     }
 
-    private List<InputSplit> fromFiles(int input, Input<?, ?> description, Function<String, String> resolve) {
-        Packer packer = new Packer(input);
-        InputFiles files = new InputFiles(storages, resolve, versions);
-        Optional<String> compression = WholeFiles.namedCompression(description, settings);
+    /** @param drained whether the input was read before, and its files may have been taken away since */
+    List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained) {
+        InputFiles files = new InputFiles(storages, resolve, versions, drained);
+        List<Found> all = new ArrayList<>();
         for (String path : description.paths()) {
             try {
-                for (InputFiles.Found found : files.of(path)) {
-                    add(packer, found, description.format(), compression);
-                }
-            } catch (UnreadableInput e) {
-                throw new RondoException(ErrorKind.USER, "input-unreadable", e.getMessage(), e);
+                all.addAll(files.of(path));
             } catch (IOException e) {
-                throw new RondoException(
-                        ErrorKind.USER, "input-unreadable", "The input " + path + " cannot be read: " + e, e);
+                throw unreadable(path, e);
             }
+        }
+        return all;
+    }
+
+    private List<InputSplit> fromFiles(int input, Input<?, ?> description, List<Found> files) {
+        Packer packer = new Packer(input);
+        Optional<String> compression = WholeFiles.namedCompression(description, settings);
+        try {
+            for (Found found : files) {
+                add(packer, found, description.format(), compression);
+            }
+        } catch (IOException e) {
+            throw unreadable(description.name(), e);
         }
         return packer.finish();
     }
 
-    private void add(Packer packer, InputFiles.Found found, InputFormat<?, ?> format, Optional<String> compression)
+    private static RondoException unreadable(String path, IOException e) {
+        String message = e instanceof UnreadableInput ? e.getMessage() : "The input " + path + " cannot be read: " + e;
+        return new RondoException(ErrorKind.USER, "input-unreadable", message, e);
+    }
+
+    private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression)
             throws IOException {
         Storage storage = found.storage();
         Storage.Entry file = found.file();

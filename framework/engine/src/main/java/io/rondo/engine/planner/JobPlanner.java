@@ -8,6 +8,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.position.PositionPiece;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
 import io.rondo.plan.codec.NoCodecException;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
@@ -76,11 +78,15 @@ public final class JobPlanner {
      * A job that can run.
      *
      * @param splits one for each map task, in the order of the stages
-     * @param outputs in the order of the plan's
+     * @param outputs those of the plan in their order, and then the positions
      * @param settings those that tasks see
      */
     public record PlannedJob(
-            StageGraph graph, List<InputSplit> splits, List<PlannedOutput> outputs, Map<String, String> settings) {
+            StageGraph graph,
+            List<InputSplit> splits,
+            List<PlannedOutput> outputs,
+            Map<String, String> settings,
+            List<PositionPiece> positions) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -98,7 +104,7 @@ public final class JobPlanner {
     }
 
     /**
-     * Plans a job. Throws USER errors that say what to correct.
+     * Plans a job. Throws USER errors that say what to correct, or {@link NothingNew}.
      *
      * @param writable throws if the user may not write an output
      */
@@ -110,9 +116,14 @@ public final class JobPlanner {
     public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
-        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, listener);
-        List<InputSplit> splits =
-                new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
+        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        Increments increments = increments(plan, request);
+        boolean recovered = defined(plan, increments.uris(), listener);
+        increments.find(splitter, true); // only now, since a recovery may have moved a position
+        increments.requireNews(listener::nothingNew);
+        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
+        increments.outputs().forEach(writable.andThen(outputs::add));
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
         OutputLocations.requireNoInputReplaced(
                 outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
         OutputLocations.requireOtherThanInputs(
@@ -120,7 +131,7 @@ public final class JobPlanner {
                         .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
                         .toList(),
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList());
-        PlannedJob job = planned(plan, splits, outputs, request);
+        PlannedJob job = planned(plan, splits, outputs, increments.next(), request);
         listener.planned(job);
         return job;
     }
@@ -150,13 +161,36 @@ public final class JobPlanner {
 
     /** The stages that {@link #plan} would make. It does not look at the outputs. */
     public StageGraph stages(JobRequest request) {
-        JobPlan plan = define(request);
-        List<InputSplit> splits =
-                new InputSplitter(storages, request.splitBytes(), request.settings()).split(plan, paths::uri);
-        return planned(plan, splits, List.of(), request).graph();
+        return explain(request).graph();
     }
 
-    private PlannedJob planned(JobPlan plan, List<InputSplit> splits, List<PlannedOutput> outputs, JobRequest request) {
+    /** @param news of each incremental input */
+    public record Explained(StageGraph graph, List<News> news) {}
+
+    /** The same with what is new. It recovers no run. */
+    public Explained explain(JobRequest request) {
+        JobPlan plan = define(request);
+        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        Increments increments = increments(plan, request);
+        increments.find(splitter, false);
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
+        return new Explained(
+                planned(plan, splits, List.of(), List.of(), request).graph(), increments.news());
+    }
+
+    /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
+    private Increments increments(JobPlan plan, JobRequest request) {
+        String option = request.settings().getOrDefault(SettingKey.INCREMENTAL.key(), "");
+        Map<Integer, String> positions = plain ? Map.of() : IncrementalInputs.of(plan, option);
+        return new Increments(plan, positions, request.settings(), storages, paths);
+    }
+
+    private PlannedJob planned(
+            JobPlan plan,
+            List<InputSplit> splits,
+            List<PlannedOutput> outputs,
+            List<PositionPiece> positions,
+            JobRequest request) {
         checkFiles(request.files());
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
@@ -169,7 +203,8 @@ public final class JobPlanner {
             sizes = fewer.partitions(sizes(plan, ofTasks, request));
         }
         StageGraph graph = cut(plan, ofTasks, sizes, request);
-        PlannedJob job = new PlannedJob(graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()));
+        PlannedJob job =
+                new PlannedJob(graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions);
         checkSize(job);
         return job;
     }
@@ -319,14 +354,22 @@ public final class JobPlanner {
                 ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
     }
 
-    private List<PlannedOutput> outputs(
-            JobPlan plan, SaveMode given, Consumer<PlannedOutput> writable, PlanningListener listener) {
-        List<String> directories = plan.outputPaths().stream().map(paths::uri).toList();
+    /** Checks where the outputs are, and returns what the listener says of them. */
+    private boolean defined(JobPlan plan, List<String> positions, PlanningListener listener) {
+        List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::uri), positions.stream())
+                .toList();
         OutputLocations.requireSeparate(directories);
         if (checksOutputs) {
             directories.forEach(this::requireOutputStorage);
         }
-        boolean mayExist = listener.defined(plan, directories);
+        if (!positions.isEmpty()) {
+            listener.incremental(positions);
+        }
+        return listener.defined(plan, directories);
+    }
+
+    private List<PlannedOutput> outputs(
+            JobPlan plan, SaveMode given, Consumer<PlannedOutput> writable, boolean mayExist) {
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()

@@ -17,5 +17,11 @@ public interface PlanningListener {
         return false;
     }
 
+    /** Called before {@link #defined} if the job has incremental inputs, with the URIs of their positions. */
+    default void incremental(List<String> positions) {}
+
+    /** Called instead of {@link #planned}, before {@link NothingNew} is thrown. */
+    default void nothingNew() {}
+
     default void planned(JobPlanner.PlannedJob job) {}
 }

@@ -16,7 +16,7 @@ public final class ConnectorFailure extends RuntimeException {
     }
 
     /** Calls the source or sink of this name. */
-    static <T> T calling(String connector, Callable<T> call) {
+    public static <T> T calling(String connector, Callable<T> call) {
         try {
             return call.call();
         } catch (Exception e) {

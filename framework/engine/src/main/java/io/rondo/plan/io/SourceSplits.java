@@ -35,6 +35,12 @@ public final class SourceSplits {
     public static List<InputSplit> of(int input, Source<?, ?, ?> source, long length, IntConsumer checkCount) {
         List<? extends Split> splits = ConnectorFailure.calling(
                 source.name(), () -> Objects.requireNonNull(source.splits(length), "splits returned null"));
+        return of(input, source, splits, checkCount);
+    }
+
+    /** The same for splits that the source has given already. */
+    public static List<InputSplit> of(
+            int input, Source<?, ?, ?> source, List<? extends Split> splits, IntConsumer checkCount) {
         checkCount.accept(splits.size());
         Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
         List<InputSplit> all = new ArrayList<>();

@@ -32,6 +32,14 @@ public interface Storage {
         return entry.uri().substring(entry.uri().lastIndexOf('/') + 1);
     }
 
+    /**
+     * With its length, tells whether a file is still what an earlier run has read. Unlike the identity, it is the same
+     * wherever the storage is mounted: a checksum if the storage keeps one, and else the time of the last change.
+     */
+    default String stamp(Entry file) throws IOException {
+        return file.identity().substring(file.identity().lastIndexOf('/') + 1);
+    }
+
     /** Splits a file at its block boundaries: one slice for each block, with the block's hosts. */
     List<FileSlice> blocks(Entry file) throws IOException;
 

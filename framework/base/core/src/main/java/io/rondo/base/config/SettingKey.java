@@ -158,6 +158,16 @@ public enum SettingKey {
             "",
             SettingRule.COUNT_OR_SHARE,
             "How many rows a job may set aside before it fails, such as 100 or 0.5%; empty for no limit."),
+    INCREMENTAL(
+            "rondo.incremental",
+            "",
+            SettingRule.TEXT,
+            "The path of a position that makes a job read only new files, as with --incremental; if empty, it reads all."),
+    CHANGED_FILES(
+            "rondo.changed-files",
+            "fail",
+            SettingRule.oneOf("fail", "skip", "read"),
+            "What an incremental job does with a file that has changed since it was read: fail, skip or read."),
     CSV(
             "rondo.csv",
             "",

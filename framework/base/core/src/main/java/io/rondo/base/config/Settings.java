@@ -25,7 +25,9 @@ public final class Settings {
     private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
             SettingKey.BATCH_THRESHOLD,
             SettingKey.BROADCAST_LIMIT,
+            SettingKey.CHANGED_FILES,
             SettingKey.CSV,
+            SettingKey.INCREMENTAL,
             SettingKey.FOLD_BUFFER,
             SettingKey.MAX_REJECTS,
             SettingKey.MAX_RECORD_SIZE,

@@ -9,5 +9,9 @@ import io.rondo.base.wire.Since;
 public enum JobFeature {
     /** An input or an output is in a bucket. */
     @Since(4)
-    BUCKETS
+    BUCKETS,
+
+    /** An input is incremental, so the job's first task checks and writes a position. */
+    @Since(4)
+    POSITIONS
 }

@@ -52,6 +52,11 @@ public record StageSpec(
                 : name() + " (" + described().summary() + ")";
     }
 
+    /** The same stage, whose tasks end with a manifest. */
+    public StageSpec writing() {
+        return new StageSpec(number, steps, tasks, reads, awaits, true, description);
+    }
+
     /** The same stage with at most this many steps in its description, or without one for 0. */
     StageSpec withSteps(int max) {
         return new StageSpec(

@@ -21,6 +21,7 @@ final class JobFeatures {
     private static boolean uses(PlannedJob job, JobFeature feature) {
         return switch (feature) {
             case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
+            case POSITIONS -> !job.positions().isEmpty();
         };
     }
 

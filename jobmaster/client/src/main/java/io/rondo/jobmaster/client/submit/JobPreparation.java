@@ -22,6 +22,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class JobPreparation {
         write(
                 submission.jobFile(),
                 Wire.of(JobFile.class)
-                        .encode(new JobFile(job.splits(), job.graph().sizes())));
+                        .encode(new JobFile(job.splits(), job.graph().sizes(), job.positions())));
         return submission;
     }
 
@@ -98,9 +99,18 @@ public final class JobPreparation {
                         Math.toIntExact(job.reducers()),
                         job.outputs().stream().map(JobPreparation::target).toList(),
                         job.settings(),
-                        new StageNumbers(job.graph()).specs())
+                        stages(job))
                 .using(JobFeatures.of(job))
                 .fitted();
+    }
+
+    /** The first stage is never skipped, and its first task writes the positions. */
+    private static List<StageSpec> stages(PlannedJob job) {
+        List<StageSpec> stages = new ArrayList<>(new StageNumbers(job.graph()).specs());
+        if (!job.positions().isEmpty()) {
+            stages.set(0, stages.get(0).writing());
+        }
+        return stages;
     }
 
     private static OutputTarget target(PlannedOutput output) {

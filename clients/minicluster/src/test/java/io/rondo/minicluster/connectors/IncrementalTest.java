@@ -1,0 +1,389 @@
+package io.rondo.minicluster.connectors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Lookup;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.api.io.Increment;
+import io.rondo.api.io.IncrementalSource;
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Split;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.base.config.Settings;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
+import io.rondo.client.Jobs;
+import io.rondo.client.Rondo;
+import io.rondo.client.engine.Engine;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.junit.MiniClusterTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole jobs that read only what is new. Each run writes a directory of its own, which shows what it has read. */
+@MiniClusterTest(shared = true)
+class IncrementalTest {
+    @TempDir
+    Path directory;
+
+    private MiniCluster cluster;
+    private Rondo rondo;
+    private String position;
+    private int runs;
+
+    @BeforeEach
+    void connect(MiniCluster shared) {
+        cluster = shared;
+        rondo = Rondo.on(cluster.engine());
+        position = path("position");
+    }
+
+    @AfterEach
+    void disconnect() {
+        rondo.close();
+    }
+
+    static final class Copy implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).write(Text.values(args.get(1)));
+        }
+    }
+
+    static final class OwnCopy implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)).incremental(args.get(1))).write(Text.values(args.get(2)));
+        }
+    }
+
+    static final class Enrich implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<String, String> facts = plan.read(Text.lines(args.get(0))).keyBy(line -> line.substring(0, 1));
+            Dataset<String, String> names = plan.read(Text.lines(args.get(1))).keyBy(line -> line.substring(0, 1));
+            Dataset<String, String> enriched =
+                    switch (args.get(2)) {
+                        case "join" -> facts.join(names, (fact, name) -> fact + " " + name);
+                        case "fullJoin" -> facts.fullJoin(names, (fact, name) -> fact + " " + name);
+                        default -> {
+                            Lookup<String, String> table = names.lookup();
+                            yield facts.mapWithKey((key, fact) -> fact + " " + table.get(key));
+                        }
+                    };
+            enriched.write(Text.values(args.get(3)));
+        }
+    }
+
+    record Span(long from, long to) implements Split {}
+
+    /** The numbers below a limit that grows. */
+    record Numbers(long limit, String path) implements IncrementalSource<Long, Long, Span> {
+        @Override
+        public Optional<String> positionPath() {
+            return Optional.of(path);
+        }
+
+        @Override
+        public Increment<Span> splitsAfter(Optional<String> last, long length) {
+            long from = last.map(Long::parseLong).orElse(0L);
+            return new Increment<>(from < limit ? List.of(new Span(from, limit)) : List.of(), Long.toString(limit));
+        }
+
+        @Override
+        public List<Span> splits(long length) {
+            return List.of(new Span(0, limit));
+        }
+
+        @Override
+        public RecordReader<Long, Long> open(Span span) {
+            return new RecordReader<>() {
+                private long number = span.from() - 1;
+
+                @Override
+                public boolean next() {
+                    return ++number < span.to();
+                }
+
+                @Override
+                public Long key() {
+                    return number;
+                }
+
+                @Override
+                public Long value() {
+                    return number;
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        public Class<Long> keyType() {
+            return Long.class;
+        }
+
+        @Override
+        public Class<Long> valueType() {
+            return Long.class;
+        }
+
+        @Override
+        public String name() {
+            return "numbers";
+        }
+    }
+
+    static final class Count implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(new Numbers(Long.parseLong(args.get(0)), args.get(1))).write(Text.values(args.get(2)));
+        }
+    }
+
+    private String path(String name) {
+        return "file:" + directory.resolve(name);
+    }
+
+    private Path put(String name, String content) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        return Files.writeString(directory.resolve(name), content);
+    }
+
+    /** The lines that a run has written, or "nothing new". */
+    private String run(Jobs jobs, Class<? extends Program> program, String... arguments) throws Exception {
+        Path out = directory.resolve("out-" + ++runs);
+        JobResult result = jobs.run(
+                program,
+                Stream.concat(Stream.of(arguments), Stream.of("file:" + out)).toArray(String[]::new));
+        if (result.nothingNew()) {
+            assertFalse(Files.exists(out));
+            return "nothing new";
+        }
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.list(out)) {
+            for (Path file : files.filter(one -> !one.endsWith("_SUCCESS")).toList()) {
+                text.append(Files.readString(file));
+            }
+        }
+        return String.join(",", text.toString().lines().sorted().toList());
+    }
+
+    private String copy(String input) throws Exception {
+        return run(rondo.incremental(position), Copy.class, input);
+    }
+
+    private String copy() throws Exception {
+        return copy(path("in"));
+    }
+
+    private String copyChanged(String policy) throws Exception {
+        return run(rondo.incremental(position).setting("rondo.changed-files", policy), Copy.class, path("in"));
+    }
+
+    private String stored() throws IOException {
+        return Files.readString(directory.resolve("position/_position"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"position", "in/within", "rondo:"})
+    void eachFileIsReadOnceWhateverItsNameAndTime(String place) throws Exception {
+        position = place.equals("rondo:") ? "rondo:/" + UUID.randomUUID() : path(place);
+        put("in/m", "1\n");
+        put("in/empty so far", "");
+        assertEquals("1", copy());
+        assertEquals("nothing new", copy());
+        Files.setLastModifiedTime(put("in/a\t\\u0041\n", "2\n"), FileTime.fromMillis(0));
+        put("in/empty so far", "3\n");
+        put("in/below/m", "4\n");
+        assertEquals("2,3,4", copy());
+        assertEquals("nothing new", copy());
+    }
+
+    @Test
+    void aRunWithoutNewsLeavesItsOutputAndPositionAlone() throws Exception {
+        put("in/a", "1\n");
+        Jobs jobs = rondo.incremental(position);
+        jobs.run(Copy.class, path("in"), path("out"));
+        String before = stored() + Files.readString(directory.resolve("out/_SUCCESS"));
+        assertTrue(jobs.run(Copy.class, path("in"), path("out")).nothingNew());
+        assertTrue(jobs.overwrite().run(Copy.class, path("in"), path("out")).nothingNew());
+        assertEquals(before, stored() + Files.readString(directory.resolve("out/_SUCCESS")));
+        assertEquals(
+                JobState.SUCCEEDED,
+                cluster.run(OwnCopy.class, 0, path("in"), position, path("out")).state());
+    }
+
+    @Test
+    void aChangedFileIsReportedUntilItIsSkippedOrReadAgain() throws Exception {
+        Path file = put("in/a", "1\n");
+        copy();
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        put("in/b", "2\n");
+        JobFailed touched = assertThrows(JobFailed.class, this::copy);
+        assertEquals("input-changed", touched.code());
+        assertTrue(touched.getMessage().contains(file + " (same length"), touched.getMessage());
+        assertEquals("2", copyChanged("skip"));
+        assertEquals("nothing new", copy());
+        put("in/a", "1\n3\n");
+        assertEquals("input-changed", assertThrows(JobFailed.class, this::copy).code());
+        assertEquals("1,3", copyChanged("read"));
+        assertEquals("nothing new", copy());
+    }
+
+    @Test
+    void inTheStoreOnlyTheContentOfAFileCounts() throws Exception {
+        String in = "/" + UUID.randomUUID();
+        store(in + "/a", "1\n");
+        assertEquals("1", copy("rondo:" + in + "/a"));
+        store(in + "/a", "1\n");
+        assertEquals("nothing new", copy("rondo:" + in + "/a"));
+        store(in + "/a", "2\n");
+        assertEquals(
+                "input-changed",
+                assertThrows(JobFailed.class, () -> copy("rondo:" + in + "/a")).code());
+    }
+
+    private void store(String path, String text) throws IOException {
+        try (var out = cluster.store().create(path, true)) {
+            out.write(text.getBytes(UTF_8), 0, text.length());
+        }
+    }
+
+    @Test
+    void removedFilesAreForgottenButNotThoseOutOfSight() throws Exception {
+        Path gone = put("in/gone", "1\n");
+        put("in/mounted/a", "2\n");
+        copy();
+        Files.move(directory.resolve("in"), directory.resolve("away"));
+        assertEquals("input-missing", assertThrows(JobFailed.class, this::copy).code());
+        Files.createDirectory(directory.resolve("in"));
+        assertEquals("nothing new", copy());
+        put("in/b", "3\n");
+        assertEquals("3", copy());
+        assertFalse(stored().contains(gone.getFileName().toString()));
+        Files.move(directory.resolve("away/mounted"), directory.resolve("in/mounted"));
+        assertEquals("nothing new", copy());
+    }
+
+    @Test
+    void aPatternWhoseFilesWereTakenAwayHasNoNews() throws Exception {
+        Path file = put("in/a.txt", "1\n");
+        assertEquals("1", copy(path("in/*.txt")));
+        Files.delete(file);
+        assertEquals("nothing new", copy(path("in/*.txt")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"position", "rondo:"})
+    void ofTwoRunsFromOnePositionTheLaterIsRefused(String place) throws Exception {
+        position = place.equals("rondo:") ? "rondo:/" + UUID.randomUUID() : path(place);
+        Engine engine = cluster.engine();
+        for (String name : List.of("first", "second")) {
+            put("in/" + name, name + "\n");
+            try (LoadedProgram program = LoadedProgram.load(List.of(), OwnCopy.class.getName())) {
+                Engine.PreparedJob late = engine.prepare(JobRequest.of(
+                        program,
+                        List.of(path("in"), position, path("late")),
+                        List.of(),
+                        Map.of(),
+                        Settings.of(Map.of()),
+                        false));
+                assertEquals(name, copy());
+                assertEquals(
+                        "position-moved",
+                        engine.await(late.start().get()).failure().code());
+            }
+            assertFalse(Files.exists(directory.resolve("late")));
+            assertEquals("nothing new", copy());
+        }
+    }
+
+    @Test
+    void aPositionThatIsNotThisInputsIsRefusedAndKept() throws Exception {
+        put("in/a", "1\n");
+        put("other/a", "1\n");
+        copy();
+        assertEquals(
+                "position-of-other-input",
+                assertThrows(JobFailed.class, () -> copy(path("other"))).code());
+        put("position/_position", stored().replace("file\ta", "file\tb"));
+        for (String wrong : List.of("position", "out-1", "other", "other/a")) {
+            position = path(wrong);
+            assertEquals(
+                    "position-unusable",
+                    assertThrows(JobFailed.class, this::copy).code(),
+                    wrong);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"join", "lookup"})
+    void theOptionLeavesTheOtherSideWhole(String how) throws Exception {
+        put("names/all", "a=A\nb=B\n");
+        put("in/1", "a1\n");
+        Jobs jobs = rondo.incremental(position);
+        assertEquals("a1 a=A", run(jobs, Enrich.class, path("in"), path("names"), how));
+        put("names/all", "a=A\nb=Bee\n");
+        assertEquals("nothing new", run(jobs, Enrich.class, path("in"), path("names"), how));
+        put("in/2", "b2\n");
+        assertEquals("b2 b=Bee", run(jobs, Enrich.class, path("in"), path("names"), how));
+    }
+
+    @Test
+    void aSourceGoesOnFromItsOwnText() throws Exception {
+        assertEquals("0,1", run(rondo, Count.class, "2", position));
+        assertEquals("nothing new", run(rondo, Count.class, "2", position));
+        assertEquals("2,3", run(rondo, Count.class, "4", position));
+    }
+
+    @Test
+    void whatCannotKeepAPositionRefusesItOrLeavesItAlone() throws Exception {
+        put("in/a", "1\n");
+        String in = path("in");
+        String at = position;
+        assertRefused("which side", () -> run(rondo.incremental(at), Enrich.class, in, in, "fullJoin"));
+        assertRefused("no effect", () -> run(rondo.incremental(path("more")), OwnCopy.class, in, at));
+        assertRefused(
+                "store and collect",
+                () -> rondo.collect(plan -> plan.read(Text.lines(in).incremental(at))));
+        assertEquals(
+                "1\n",
+                LocalJobRunner.run(TestJob.of(OwnCopy.class, in, at, path("out")))
+                        .text("main"));
+        assertFalse(Files.exists(directory.resolve("position")));
+    }
+
+    private static void assertRefused(String words, Executable run) {
+        String message = assertThrows(JobFailed.class, run).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+}
