@@ -2,7 +2,6 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.connector.Connectors;
-import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -82,19 +81,6 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
         } catch (SQLException e) {
             throw withoutUrl(e);
         }
-    }
-
-    /** Connects, and begins a transaction in the snapshot if there is one. */
-    Session connectToRead() throws Exception {
-        Session session = connect();
-        return session.handTo(() -> {
-            if (snapshot.isPresent()) {
-                session.connection().setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-                session.connection().setAutoCommit(false);
-                session.execute("SET TRANSACTION SNAPSHOT '" + snapshot.get() + "'");
-            }
-            return session;
-        });
     }
 
     private Map<String, String> passwords() throws Exception {

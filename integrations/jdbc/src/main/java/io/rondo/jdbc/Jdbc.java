@@ -3,7 +3,9 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import io.rondo.formats.row.RowType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -46,7 +48,7 @@ public final class Jdbc {
     }
 
     /**
-     * The same database, whose tables are all read as they were at one instant, like {@code pg_dump --snapshot}.
+     * The same database, whose tables are read in a snapshot that another session holds, like {@code pg_dump --snapshot}.
      *
      * @param id from PostgreSQL's {@code SELECT pg_export_snapshot()}; a task that starts after the end of that
      *     transaction fails the job
@@ -104,16 +106,56 @@ public final class Jdbc {
     }
 
     /**
-     * Reads a table in ranges of its key that have equally many rows. Without a {@link #snapshot}, each task reads in a
-     * transaction of its own, as in Spark, so the rows should not change while the job runs. Rows with greater keys may
-     * be added; they are not read.
+     * Reads a table in ranges of its key that have equally many rows. In PostgreSQL all tasks read one snapshot while the
+     * submitter stays connected. Otherwise each reads in a transaction of its own, as in Spark, so the rows should not
+     * change while the job runs.
+     *
+     * <p>If the key is one column of whole numbers without nulls, it gives the records' keys. Otherwise these are only
+     * positions: unique, and with gaps.
      *
      * @param table a table, a view, or a query in parentheses with an alias
-     * @param key a column of whole numbers, unique and never null, best with an index; it gives the records' keys
+     * @param key a column of any ordered type, or several with commas, best with an index. It may have nulls and equal
+     *     values, but the query must not make it up, as {@code random()} or {@code row_number() OVER ()} do.
      * @throws IllegalPlan if a component cannot be a column
      */
     public <R extends Record> Source<Long, R, ?> rows(String table, String key, Class<R> type) {
-        return new TableSource<>(database, new Table<>(table, type), key);
+        return rows(table, key.isBlank() ? List.of() : SqlWords.items(key), type);
+    }
+
+    /** The same with a list of the key's columns. If it is empty, one task reads all rows in the database's order. */
+    public <R extends Record> Source<Long, R, ?> rows(String table, List<String> key, Class<R> type) {
+        return new TableSource<>(database, table, RowType.of(type), Optional.of(List.copyOf(key)));
+    }
+
+    /** The same by the table's primary key. One task reads a table without one, a view, or a query. */
+    public <R extends Record> Source<Long, R, ?> rows(String table, Class<R> type) {
+        return new TableSource<>(database, table, RowType.of(type), Optional.empty());
+    }
+
+    /**
+     * Reads the rows that no committed run has read, by a column whose values rise, such as a generated id or the time of
+     * a change. Rows with equal values may come in different runs. The position is committed by the same decision as the
+     * job's outputs.
+     *
+     * <p>A row that appears below the position is never read. In PostgreSQL and MariaDB the submission therefore waits
+     * for open transactions that may commit one, and is refused if they last for 30 seconds.
+     *
+     * @param column has no nulls, and best an index
+     * @param position where the position is kept: a path of its own, as that of an output
+     * @throws IllegalPlan if a component cannot be a column, or a {@link #snapshot} is named
+     */
+    public <R extends Record> Source<Long, R, ?> incrementalRows(
+            String table, String column, Class<R> type, String position) {
+        if (column.isBlank() || SqlWords.items(column).size() != 1 || position.isBlank()) {
+            throw new IllegalPlan(
+                    "incrementalRows needs one rising column of " + table + ", and a path for its position.");
+        }
+        if (database.snapshot().isPresent()) {
+            throw new IllegalPlan("incrementalRows takes its own snapshot, since an earlier one may lack rows that were"
+                    + " not yet committed. Leave out Jdbc.snapshot.");
+        }
+        return new NewRows<>(
+                new TableSource<>(database, table, RowType.of(type), Optional.of(List.of(column))), column, position);
     }
 
     /**

@@ -3,76 +3,185 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.formats.row.BadValue;
-import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.RowType;
 import java.io.IOException;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import java.math.BigDecimal;
 import java.sql.SQLException;
-import java.time.OffsetDateTime;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Streams the rows of a range of keys, in the order of the keys. */
+/**
+ * Reads a range as records, in the order of its key. A fetched row has the key, then the record's columns, and at the
+ * {@link RowRange.Edges} its identity and whether it has the first and the last value.
+ */
 final class TableReader<R> implements RecordReader<Long, R> {
-    private static final int FETCHED_ROWS = 1000;
+    /** A record's key that is only a position has the number of its range above these bits. */
+    private static final int ROW_BITS = 40;
 
-    private final Session session;
-    private final TableSource<R> source;
-    private final Table<R> table;
-    private final List<Table.Column> columns;
-    private final ResultSet rows;
+    private final Database database;
+    private final String table;
+    private final RowType<R> type;
+    private final RowRange range;
+    private final List<SourceColumn> fetched = new ArrayList<>();
+    private final List<Integer> fields = new ArrayList<>();
+    private final List<ValueReader> readers = new ArrayList<>();
+    private final Map<Long, Integer> seen;
+    private final Map<Long, Integer> taken;
+    private final int keyColumns;
     private final Object[] values;
-    private final long expected;
+    private final Object[] row;
+    private final RowStream rows;
     private long read;
     private long key;
     private R value;
 
-    TableReader(Session session, TableSource<R> source, TableSource.Keys split) throws SQLException {
-        this.session = session;
-        this.source = source;
-        this.table = source.table();
-        this.columns = table.columns(session);
-        this.values = new Object[table.scalars().size()];
-        this.expected = split.rows();
-        session.connection().setAutoCommit(false); // outside a transaction PostgreSQL's driver fetches all rows at once
-        PreparedStatement select = session.connection()
-                .prepareStatement("SELECT " + source.key() + ", " + Table.Column.list(columns) + " FROM " + table.name()
-                        + " WHERE " + source.key() + " BETWEEN ? AND ? ORDER BY 1");
-        select.setLong(1, split.first());
-        select.setLong(2, split.last());
-        select.setFetchSize(FETCHED_ROWS);
-        this.rows = select.executeQuery();
+    TableReader(Database database, String table, RowType<R> type, RowRange range) throws Exception {
+        this.database = database;
+        this.table = table;
+        this.type = type;
+        this.range = range;
+        this.keyColumns = range.order().key().size();
+        this.values = new Object[type.fields().size()];
+        this.seen = Ties.counted(range.edges().map(RowRange.Edges::seen).orElse(List.of()));
+        this.taken = Ties.counted(range.edges().map(RowRange.Edges::taken).orElse(List.of()));
+        this.rows = new RowStream(database, this::begin);
+        try {
+            rows.open();
+        } catch (Exception e) {
+            try (rows) {
+                throw e;
+            }
+        }
+        this.row = new Object[fetched.size()];
+    }
+
+    /** The place of each component among the columns, or -1. Throws an {@link IllegalPlan} if one is missing. */
+    static int[] positions(RowType<?> type, List<SourceColumn> columns) {
+        try {
+            return type.positionsIn(columns.stream().map(SourceColumn::name).toList());
+        } catch (BadValue e) {
+            throw new IllegalPlan(e.getMessage() + ".", e);
+        }
+    }
+
+    private RowStream.Query begin(Session session) throws SQLException {
+        boolean inSnapshot = Snapshot.begin(session, database, range.snapshot());
+        Relation relation = new Relation(session, table);
+        Clause query = query(relation);
+        // TRUNCATE and some forms of ALTER TABLE leave older snapshots an empty table.
+        if (inSnapshot && range.rows() > 0 && relation.isTable() && !relation.has(Clause.ALWAYS)) {
+            throw new IllegalPlan("The table was truncated or rewritten after the job's snapshot was taken, which has"
+                    + " lost its rows. Run the job again.");
+        }
+        return new RowStream.Query(query, List.copyOf(fetched));
+    }
+
+    private Clause query(Relation relation) throws SQLException {
+        fetched.clear();
+        fields.clear();
+        readers.clear();
+        fetched.addAll(relation.columns(range.order().key()));
+        List<Clause> selected = new ArrayList<>();
+        fetched.forEach(column -> selected.add(Clause.of(column.selected())));
+        List<SourceColumn> all = relation.columns();
+        int[] positions = positions(type, all);
+        for (int field = 0; field < positions.length; field++) {
+            if (positions[field] >= 0) {
+                SourceColumn column = all.get(positions[field]);
+                fetched.add(column);
+                fields.add(field);
+                readers.add(new ValueReader(column, type.fields().get(field).type()));
+                selected.add(Clause.of(column.selectedValue()));
+            }
+        }
+        String order = order(relation.session().dialect());
+        if (range.edges().isPresent()) {
+            RowRange.Edges edges = range.edges().get();
+            for (SourceColumn column : relation.columns(edges.identity())) {
+                fetched.add(column);
+                selected.add(Clause.of(column.selected()));
+            }
+            for (Clause edge : List.of(edges.first(), edges.last())) {
+                fetched.add(new SourceColumn(relation.session().dialect(), "", "", "", Types.INTEGER, 1));
+                selected.add(Clause.of("CASE WHEN ").plus(edge).plus(" THEN 1 END"));
+            }
+        }
+        // Without aliases, ORDER BY would take a name for the selected column, which may be cast.
+        for (int i = 0; i < selected.size(); i++) {
+            selected.set(i, selected.get(i).plus(" AS rondo_" + i));
+        }
+        return relation.select(selected.isEmpty() ? Clause.of("1") : Clause.list(selected), range.where())
+                .plus(order);
+    }
+
+    /** Rows with equal keys are ordered by their values, so that each attempt gets them in the same order. */
+    private String order(Dialect dialect) {
+        if (keyColumns == 0) {
+            return "";
+        }
+        List<String> terms = new ArrayList<>();
+        fetched.subList(0, keyColumns).forEach(column -> terms.add(column.sql()));
+        for (SourceColumn column : range.order().unique() ? List.<SourceColumn>of() : fetched) {
+            switch (dialect) {
+                case POSTGRES -> terms.add(column.sql() + "::text COLLATE \"C\"");
+                case MARIADB -> terms.add("MD5(" + column.sql() + ")");
+                case SQLITE -> terms.add(column.sql() + " COLLATE BINARY");
+                case OTHER -> {}
+            }
+        }
+        return " ORDER BY " + String.join(", ", terms);
     }
 
     @Override
-    public boolean next() throws SQLException {
-        if (!rows.next()) {
-            session.connection().commit();
-            return false;
-        }
-        read++;
-        key = source.whole(rows.getObject(1));
-        try {
-            for (int i = 0; i < columns.size(); i++) {
-                Table.Column column = columns.get(i);
-                values[column.field()] = converted(column, column.read(rows, i + 2));
+    public boolean next() throws Exception {
+        do {
+            if (!rows.next(row)) {
+                return false;
             }
-            value = table.type().create(values);
+        } while (range.edges().isPresent() && !isNew());
+        key = range.order().whole() ? whole(row[0]) : (long) range.number() << ROW_BITS | read;
+        read++;
+        try {
+            for (int i = 0; i < readers.size(); i++) {
+                values[fields.get(i)] = readers.get(i).read(row[keyColumns + i]);
+            }
+            value = type.create(values);
         } catch (BadValue e) {
-            throw new IllegalPlan("The row with the key " + key + " cannot be read: " + e.getMessage() + ".", e);
+            throw new IllegalPlan(rowName() + " cannot be read: " + e.getMessage() + ".", e);
         }
         return true;
     }
 
-    private Object converted(Table.Column column, Object stored) {
-        ScalarType type = table.scalars().get(column.field());
-        try {
-            return type.convert(
-                    stored instanceof OffsetDateTime time && type.kind() != ScalarType.Kind.FORMATTED
-                            ? time.toInstant()
-                            : stored);
-        } catch (BadValue e) {
-            throw e.in(column.quoted());
+    private boolean isNew() {
+        int flags = row.length - 2;
+        boolean first = row[flags] != null;
+        boolean last = row[flags + 1] != null;
+        if (!first && !last) {
+            return true;
         }
+        long hash = RowHash.of(0, row, keyColumns + readers.size(), flags);
+        return !(first && Ties.remove(seen, hash)) && (!last || Ties.remove(taken, hash));
+    }
+
+    private long whole(Object raw) {
+        try {
+            return raw instanceof Long number ? number : new BigDecimal(String.valueOf(raw)).longValueExact();
+        } catch (NumberFormatException | ArithmeticException e) {
+            throw new IllegalPlan(rowName() + " has come since the job began, when all keys were whole numbers.", e);
+        }
+    }
+
+    private String rowName() {
+        return keyColumns == 0
+                ? "Row " + read
+                : "The row with the key "
+                        + Arrays.stream(row, 0, keyColumns)
+                                .map(SourceColumn::shown)
+                                .collect(Collectors.joining(", "));
     }
 
     @Override
@@ -87,11 +196,11 @@ final class TableReader<R> implements RecordReader<Long, R> {
 
     @Override
     public double fraction() {
-        return Math.min(1, (double) read / expected);
+        return Math.min(1, (double) read / Math.max(1, range.rows()));
     }
 
     @Override
     public void close() throws IOException {
-        session.close();
+        rows.close();
     }
 }

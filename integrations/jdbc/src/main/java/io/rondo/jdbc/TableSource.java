@@ -4,27 +4,23 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import java.sql.ResultSet;
+import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Cuts a table into ranges of its key by counting rows, since ranges of equal width would be skewed by any gap in the
- * keys.
+ * Cuts a table or a query into ranges of its key.
+ *
+ * @param key its expressions; empty for the primary key
  */
-record TableSource<R>(Database database, Table<R> table, String key) implements Source<Long, R, TableSource.Keys> {
-    /** The assumed size of a row. */
-    private static final long ROW_BYTES = 100;
-
+record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
+        implements Source<Long, R, Split> {
     private static final long MAX_SPLITS = 100_000;
 
-    /** The keys from {@code first} to {@code last}, both included. */
-    record Keys(long first, long last, long rows) implements Split {
-        @Override
-        public long length() {
-            return rows * ROW_BYTES;
-        }
-    }
+    /** The split of a job that an earlier release has stored: the keys from {@code first} to {@code last}. */
+    record Keys(long first, long last, long rows) implements Split {}
 
     @Override
     public Class<Long> keyType() {
@@ -33,51 +29,113 @@ record TableSource<R>(Database database, Table<R> table, String key) implements 
 
     @Override
     public Class<R> valueType() {
-        return table.type().javaClass();
+        return type.javaClass();
     }
 
     @Override
     public String name() {
-        return table.name() + " of " + database.url();
+        return table + " of " + database.url();
     }
 
     @Override
-    public List<Keys> splits(long length) throws Exception {
-        try (Session session = database.connectToRead()) {
-            table.columns(session); // refuses a record that does not fit before the job exists
-            long rows = session.query(this::count, "SELECT COUNT(*), COUNT(DISTINCT " + key + ") FROM " + table.name())
-                    .get(0);
-            long splits = Math.min(MAX_SPLITS, Math.max(0, rows * ROW_BYTES - 1) / length + 1);
-            return session.query(
-                    row -> new Keys(whole(row.getObject(1)), whole(row.getObject(2)), row.getLong(3)),
-                    "SELECT MIN(k), MAX(k), COUNT(*) FROM (SELECT " + key + " AS k, NTILE(" + splits
-                            + ") OVER (ORDER BY " + key + ") AS tile FROM " + table.name()
-                            + ") tiles GROUP BY tile ORDER BY tile");
-        }
-    }
-
-    /** Rows without a key would be in no range, and rows with equal keys in no fixed order. */
-    private long count(ResultSet counts) throws SQLException {
-        if (counts.getLong(1) != counts.getLong(2)) {
-            throw new IllegalPlan("The key " + key + " has " + counts.getLong(2) + " different values in "
-                    + counts.getLong(1) + " rows. Name a column that is unique and never null.");
-        }
-        return counts.getLong(1);
-    }
-
-    long whole(Object value) {
-        if (value instanceof Long || value instanceof Integer || value instanceof Short) {
-            return ((Number) value).longValue();
-        }
-        if (value instanceof Number number && number.toString().equals(Long.toString(number.longValue()))) {
-            return number.longValue();
-        }
-        throw new IllegalPlan("The key " + key + " has the value " + value + ". Name a column of whole numbers.");
+    public boolean keysArePositions() {
+        return key.filter(columns -> columns.size() != 1).isPresent();
     }
 
     @Override
-    public RecordReader<Long, R> open(Keys split) throws Exception {
-        Session session = database.connectToRead();
-        return session.handTo(() -> new TableReader<>(session, this, split));
+    public List<Split> splits(long length) throws Exception {
+        database.connect().close(); // refuses a wrong URL at once, for which a link would wait
+        String snapshot = Snapshot.forJob(database, false);
+        try (Link link = new Link(database)) {
+            return link.call(session -> List.copyOf(cut(begin(session, snapshot), length, snapshot)));
+        }
+    }
+
+    /** Begins a transaction, and refuses a record that does not fit before the job exists. */
+    Relation begin(Session session, String snapshot) throws SQLException {
+        Snapshot.begin(session, database, snapshot);
+        Relation relation = new Relation(session, table);
+        TableReader.positions(type, relation.columns());
+        return relation;
+    }
+
+    private List<RowRange> cut(Relation relation, long length, String snapshot) throws SQLException {
+        List<String> expressions = key.isPresent() ? key.get() : relation.primaryKey();
+        if (expressions.isEmpty()) {
+            RowRange.Order none = new RowRange.Order(List.of(), false, false);
+            long rows = relation.count(Clause.ALWAYS);
+            return List.of(new RowRange(0, Clause.ALWAYS, rows, none, snapshot, Optional.empty()));
+        }
+        Key columns = new Key(relation, relation.columns(expressions));
+        boolean stable = isStable(relation, expressions);
+        long rows = relation.count(Clause.ALWAYS);
+        if (rows == 0) {
+            return List.of();
+        }
+        RowRange.Order order = order(columns, expressions, Clause.ALWAYS);
+        long wanted = stable ? wantedSplits(rows, length, snapshot) : 1;
+        long nulls = wanted > 1 ? relation.count(columns.hasNull()) : 0;
+        List<Clause> ranges = columns.ranges(columns.hasNoNull(), rows - nulls, wanted);
+        if (order.whole() && stable) { // rows that are added above stay out, so that a repeated task reads the same
+            Clause last = ranges.remove(ranges.size() - 1);
+            ranges.add(columns.greatest()
+                    .map(greatest -> last.and(columns.compared("<=", greatest)))
+                    .orElse(last));
+        }
+        boolean several = ranges.size() > 1;
+        List<RowRange> splits = new ArrayList<>();
+        for (Clause range : ranges) {
+            Clause where = several && !order.whole() ? columns.hasNoNull().and(range) : range;
+            long share = several ? Math.max(1, (rows - nulls) / ranges.size()) : rows;
+            splits.add(new RowRange(splits.size(), where, share, order, snapshot, Optional.empty()));
+        }
+        if (several && nulls > 0) {
+            splits.add(new RowRange(splits.size(), columns.hasNull(), nulls, order, snapshot, Optional.empty()));
+        }
+        return splits;
+    }
+
+    /** Whether each task will find the same key for a row. Refuses a key that is made up. */
+    static boolean isStable(Relation relation, List<String> key) throws SQLException {
+        KeyOrigin.Kind kind = KeyOrigin.of(relation, key);
+        if (kind == KeyOrigin.Kind.MADE_UP) {
+            throw new IllegalPlan("The key " + String.join(", ", key) + " is made up anew each time the query runs, as"
+                    + " random values and row_number() without an order are, so tasks would lose and repeat rows."
+                    + " Name stored columns of any type, or no key to read in one task.");
+        }
+        return kind == KeyOrigin.Kind.STABLE;
+    }
+
+    static RowRange.Order order(Key key, List<String> expressions, Clause rows) throws SQLException {
+        List<String> primary = names(key.relation().primaryKey());
+        boolean unique = !primary.isEmpty() && names(expressions).containsAll(primary);
+        return new RowRange.Order(expressions, unique, key.isWhole(rows));
+    }
+
+    private static List<String> names(List<String> expressions) {
+        return expressions.stream().map(SqlWords::name).toList();
+    }
+
+    /** More tasks than connections would only wait. */
+    long wantedSplits(long rows, long length, String snapshot) {
+        int held = snapshot.isEmpty() || database.snapshot().isPresent() ? 0 : 1;
+        long bySize = Math.max(0, rows * RowRange.ROW_BYTES - 1) / length + 1;
+        return Math.min(bySize, Math.min(MAX_SPLITS, database.limits().connections() - held));
+    }
+
+    @Override
+    public RecordReader<Long, R> open(Split split) throws Exception {
+        return new TableReader<>(database, table, type, split instanceof Keys keys ? range(keys) : (RowRange) split);
+    }
+
+    private RowRange range(Keys keys) {
+        List<String> column = key.orElseThrow();
+        return new RowRange(
+                0,
+                Clause.of(column.get(0) + " BETWEEN " + keys.first + " AND " + keys.last),
+                keys.rows,
+                new RowRange.Order(column, true, true),
+                database.snapshot().orElse(""),
+                Optional.empty());
     }
 }

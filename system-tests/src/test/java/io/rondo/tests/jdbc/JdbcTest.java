@@ -311,8 +311,8 @@ class JdbcTest {
                 "DROP TABLE notes | does not exist", "ALTER TABLE notes DROP country | there is no column country",
                         "REVOKE INSERT ON notes FROM etl | permission denied",
                 "UPDATE orders SET country = id | too long",
-                        "UPDATE orders SET id = NULL WHERE id = 0 | unique and never null",
-                        "ALTER TABLE orders ALTER id TYPE text | whole numbers",
+                        "UPDATE orders SET id = NULL WHERE id = 0 | cannot be null",
+                        "ALTER TABLE orders ALTER id TYPE json USING to_json(id) | ordering operator",
                 "ALTER TABLE notes ADD UNIQUE (country) INITIALLY DEFERRED | duplicate key"
             })
     void whatDoesNotFitIsRefusedAndAddsNoRow(String change, String message) {

@@ -167,7 +167,7 @@ final class JsonObjects {
         return shortText[0] == '-' && shortText[1] == '0';
     }
 
-    private Object value(JsonParser parser, ColumnType wanted) throws IOException {
+    Object value(JsonParser parser, ColumnType wanted) throws IOException {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NULL) {
             return null;

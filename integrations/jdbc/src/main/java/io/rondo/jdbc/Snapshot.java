@@ -1,0 +1,130 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.connector.HeldResources;
+import java.io.Closeable;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A snapshot of PostgreSQL that the submitter holds for a job's tasks. Its transaction touches no table, so it blocks no
+ * change of one, not even the job's own.
+ */
+record Snapshot(Slot slot, String id) implements Closeable {
+    /** The first half of a shared advisory lock by which transactions show that they only read. */
+    static final int READING_LOCK = 0x726F6E64;
+
+    /** How versions of PostgreSQL say that a snapshot's transaction has ended. */
+    private static final Set<String> ENDED_STATES = Set.of("22023", "42704", "55000");
+
+    /** A pooler without a second connection lets its client wait, and says nothing. */
+    private static final Map<String, String> IMPATIENT = Map.of("socketTimeout", "5");
+
+    private static final int PROBES = 5;
+
+    /**
+     * The id of the snapshot that tasks should read, or the empty string.
+     *
+     * @param fresh whether it must be taken now; otherwise all tables of the job share the first
+     */
+    static String forJob(Database database, boolean fresh) throws Exception {
+        if (database.snapshot().isPresent() || database.dialect() != Dialect.POSTGRES) {
+            return database.snapshot().orElse("");
+        }
+        Object key =
+                fresh ? new Object() : List.of(Snapshot.class, database.url().canonical());
+        return HeldResources.hold(key, () -> database.patiently(Outage::passes, () -> export(database)))
+                .map(Snapshot::id)
+                .orElse("");
+    }
+
+    /** One slot is left to tasks, which could not run otherwise. */
+    private static Optional<Snapshot> export(Database database) throws Exception {
+        Optional<Slot> slot = Slot.take(database, 1, database::connectOnce);
+        boolean usable = false;
+        try {
+            if (slot.isEmpty()) {
+                return Optional.empty();
+            }
+            Session session = slot.get().session();
+            begin(session, database, "");
+            session.execute("SET LOCAL idle_in_transaction_session_timeout = 0"); // as pg_dump does
+            String id = session.texts("SELECT pg_export_snapshot()").get(0);
+            usable = isUsable(database, id, session.isPooled());
+            return usable ? Optional.of(new Snapshot(slot.get(), id)) : Optional.empty();
+        } catch (IllegalPlan unsupported) {
+            warnOfNone(database, unsupported.getMessage());
+            return Optional.empty();
+        } finally {
+            if (slot.isPresent() && !usable) {
+                slot.get().close();
+            }
+        }
+    }
+
+    /** The snapshot may have taken the last connection, or the next may lead to another server. */
+    private static boolean isUsable(Database database, String id, boolean pooled) throws Exception {
+        Outage outage = new Outage(database);
+        for (int probe = 1; ; probe++) {
+            try (Session session = database.connectOnce(pooled ? IMPATIENT : Map.of())) {
+                return begin(session, database, id);
+            } catch (SQLException e) {
+                if (!Outage.isBusy(e) || probe == PROBES) {
+                    warnOfNone(database, "There is no second connection beside it. " + e.getMessage());
+                    return false;
+                }
+                outage.pause(); // a connection that was just closed still counts
+            }
+        }
+    }
+
+    private static void warnOfNone(Database database, String why) {
+        Connectors.warn("No snapshot of " + database.url() + " is held, so each task reads the rows as they are when it"
+                + " starts. " + why);
+    }
+
+    /**
+     * Begins a transaction for reading. Its settings end with it, so none stays on a pooled connection. Returns whether
+     * it sees the snapshot; one that the program has named must still be there.
+     */
+    static boolean begin(Session session, Database database, String id) throws SQLException {
+        session.rollBack();
+        session.connection().setAutoCommit(false);
+        if (session.dialect() == Dialect.MARIADB) {
+            session.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        }
+        if (session.dialect() != Dialect.POSTGRES) {
+            return false;
+        }
+        try (Statement statement = session.connection().createStatement()) {
+            // Scans that join one another would give the rows in another order each time.
+            statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;"
+                    + (id.isEmpty() ? "" : " SET TRANSACTION SNAPSHOT '" + id + "';")
+                    + " SET LOCAL TimeZone = 'UTC'; SET LOCAL IntervalStyle = postgres;"
+                    + " SET LOCAL extra_float_digits = 3; SET LOCAL bytea_output = hex;"
+                    + " SET LOCAL synchronize_seqscans = off;"
+                    + " SELECT pg_advisory_xact_lock_shared(" + READING_LOCK + ", 0)");
+            return !id.isEmpty();
+        } catch (SQLException e) {
+            if (id.isEmpty()
+                    || database.snapshot().isPresent()
+                    || !ENDED_STATES.contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            Connectors.warn("The job's snapshot of " + database.url() + " has ended with its submitter's connection, so"
+                    + " this task reads the rows as they are now.");
+            return begin(session, database, "");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        slot.close();
+    }
+}

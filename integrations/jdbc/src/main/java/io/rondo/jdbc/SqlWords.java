@@ -1,0 +1,78 @@
+package io.rondo.jdbc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Cuts SQL into names, literals and signs, without comments. It knows no grammar. */
+final class SqlWords {
+    private static final Pattern WORD = Pattern.compile(
+            "(?<comment>--[^\\n]*+|/\\*.*?\\*/)|(?:'[^']*+')++|(?:\"[^\"]*+\")++|(?:`[^`]*+`)++"
+                    + "|(?<tag>\\$\\w*+\\$).*?\\k<tag>|[\\w$]++|:=|\\S",
+            Pattern.DOTALL | Pattern.UNICODE_CHARACTER_CLASS);
+
+    private SqlWords() {}
+
+    /** What has no quotes is in lower case. */
+    static List<String> of(String sql) {
+        List<String> words = new ArrayList<>();
+        for (Matcher word = WORD.matcher(sql); word.find(); ) {
+            if (word.group("comment") == null) {
+                words.add(isQuoted(word.group()) ? word.group() : word.group().toLowerCase(Locale.ROOT));
+            }
+        }
+        return words;
+    }
+
+    private static boolean isQuoted(String word) {
+        return word.length() > 1 && (word.startsWith("\"") || word.startsWith("`"));
+    }
+
+    static boolean isName(String word) {
+        return isQuoted(word) || Character.isLetter(word.charAt(0)) || word.startsWith("_");
+    }
+
+    /** A word without its quotes. */
+    static String name(String word) {
+        String quote = word.substring(0, 1);
+        return isQuoted(word) ? word.substring(1, word.length() - 1).replace(quote + quote, quote) : word;
+    }
+
+    /** The index of the parenthesis that closes the one at {@code open}; the number of words if there is none. */
+    static int closing(List<String> words, int open) {
+        for (int i = open, depth = 0; i < words.size(); i++) {
+            depth += depthChange(words.get(i));
+            if (depth == 0) {
+                return i;
+            }
+        }
+        return words.size();
+    }
+
+    private static int depthChange(String word) {
+        return word.equals("(") || word.equals("[") ? 1 : word.equals(")") || word.equals("]") ? -1 : 0;
+    }
+
+    /** The expressions of a list with commas. The list may stand in parentheses. */
+    static List<String> items(String list) {
+        String bare = list.strip();
+        List<String> words = of(bare);
+        if (bare.startsWith("(") && bare.endsWith(")") && closing(words, 0) == words.size() - 1) {
+            bare = words.contains("select") ? bare : bare.substring(1, bare.length() - 1);
+        }
+        List<String> items = new ArrayList<>();
+        int start = 0;
+        int depth = 0;
+        for (Matcher word = WORD.matcher(bare); word.find(); ) {
+            depth += depthChange(word.group());
+            if (depth == 0 && word.group().equals(",")) {
+                items.add(bare.substring(start, word.start()).strip());
+                start = word.end();
+            }
+        }
+        items.add(bare.substring(start).strip());
+        return items;
+    }
+}
