@@ -66,7 +66,7 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         Optional<Watermark> last =
                 position.filter(text -> !text.equals(Watermark.NONE)).map(Watermark::parse);
         Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
-        all.database().connect().close(); // refuses a wrong URL at once, for which a link would wait
+        all.requireReachable();
         Optional<List<String>> greatest;
         try (Link link = new Link(all.database())) {
             greatest = link.call(session -> settledGreatest(key(session, ""), last));

@@ -8,6 +8,7 @@ import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
 record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
         implements Source<Long, R, Split> {
     private static final long MAX_SPLITS = 100_000;
+    private static final Map<String, String> SQLITE_READ_WRITE = Map.of("open_mode", "2");
 
     /** The split of a job that an earlier release has stored: the keys from {@code first} to {@code last}. */
     record Keys(long first, long last, long rows) implements Split {}
@@ -44,11 +46,17 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public List<Split> splits(long length) throws Exception {
-        database.connect().close(); // refuses a wrong URL at once, for which a link would wait
+        requireReachable();
         String snapshot = Snapshot.forJob(database, false);
         try (Link link = new Link(database)) {
             return link.call(session -> List.copyOf(cut(begin(session, snapshot), length, snapshot)));
         }
+    }
+
+    /** Refuses a wrong URL at once. A link would wait for it, and SQLite would create the file. */
+    void requireReachable() throws Exception {
+        Map<String, String> existing = database.dialect() == Dialect.SQLITE ? SQLITE_READ_WRITE : Map.of();
+        database.patiently(Outage::isBusy, () -> database.connectOnce(existing)).close();
     }
 
     /** Begins a transaction, and refuses a record that does not fit before the job exists. */

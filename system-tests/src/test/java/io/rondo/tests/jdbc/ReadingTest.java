@@ -7,19 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
 import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.client.Job;
+import io.rondo.client.Rondo;
 import io.rondo.engine.connector.HeldResources;
 import io.rondo.jdbc.Jdbc;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.PgBouncer;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -38,6 +50,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -500,6 +513,87 @@ class ReadingTest {
             }
             assertEquals(upTo(ROWS), planned.rows());
         }
+    }
+
+    @Test
+    void aMissingFileOfSqliteIsNotCreated(@TempDir Path directory) {
+        Path file = directory.resolve("typo.db");
+        assertThrows(
+                SQLException.class,
+                () -> Jdbc.database("jdbc:sqlite:" + file).rows("t", Row.class).splits(1));
+        assertFalse(Files.exists(file));
+    }
+
+    /** Runs a statement before it passes on each first row of a task. */
+    public static final class Disturbed implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String url = args.get(0);
+            String statement = args.get(2);
+            plan.read(Jdbc.database(url + "&ApplicationName=job").rows(args.get(1), Row.class))
+                    .map(row -> {
+                        if (row.n() % 20 == 1) {
+                            Clients.sql(url, statement);
+                        }
+                        return row.n();
+                    })
+                    .write(Text.values(args.get(3)));
+        }
+    }
+
+    private static Job submit(Rondo rondo, String table, String statement, Path out) throws Exception {
+        return rondo.job(Disturbed.class, DATABASES.url(Kind.POSTGRES), table, statement, out.toString())
+                .setting("rondo.split-size", "2000")
+                .submit();
+    }
+
+    private static List<Integer> written(Path out) throws IOException {
+        List<Integer> all = new ArrayList<>();
+        try (DirectoryStream<Path> parts = Files.newDirectoryStream(out, "part-*")) {
+            for (Path part : parts) {
+                Files.readAllLines(part).forEach(line -> all.add(Integer.valueOf(line)));
+            }
+        }
+        return all.stream().sorted().toList();
+    }
+
+    private static void awaitNo(String session) throws Exception {
+        try (Connection watcher = DriverManager.getConnection(DATABASES.url(Kind.POSTGRES))) {
+            String query = "SELECT pg_sleep(0.02) FROM pg_stat_activity WHERE application_name = 'job' AND " + session;
+            while (!Clients.sql(watcher, query).isEmpty()) {}
+        }
+    }
+
+    @Test
+    void aJobReadsOneSnapshotWhichEndsWithItThoughNobodyWaits(@TempDir Path directory) throws Exception {
+        fill(Kind.POSTGRES, "shrinking", ROWS);
+        try (Rondo rondo = Rondo.embedded()) {
+            Job job = submit(rondo, "shrinking", "DELETE FROM shrinking", directory.resolve("out"));
+            awaitNo("true");
+            job.await();
+        }
+        assertEquals(upTo(ROWS), written(directory.resolve("out")));
+    }
+
+    @Test
+    void aJobOutlivesItsSubmitterAndTheSnapshot(@TempDir Path directory) throws Exception {
+        fill(Kind.POSTGRES, "detached", ROWS);
+        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small());
+                Connection gate = DriverManager.getConnection(DATABASES.url(Kind.POSTGRES))) {
+            Clients.sql(gate, "SELECT pg_advisory_lock(1)");
+            String job;
+            try (Rondo rondo = cluster.client()) {
+                job = submit(rondo, "detached", "SELECT pg_advisory_xact_lock(1)", directory.resolve("out"))
+                        .id();
+            }
+            awaitNo("query LIKE '%pg_export_snapshot%'");
+            Clients.sql(gate, "SELECT pg_advisory_unlock(1)");
+            JobStatus status = cluster.jobs().watch(job, -1, 0);
+            while (!status.state().isFinal()) {
+                status = cluster.jobs().watch(job, status.version(), 1000);
+            }
+        }
+        assertEquals(upTo(ROWS), written(directory.resolve("out")));
     }
 
     /** Runs that each commit their position. */
