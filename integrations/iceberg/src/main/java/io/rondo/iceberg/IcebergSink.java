@@ -5,6 +5,7 @@ import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.write.TableCommitter;
 import io.rondo.iceberg.write.TableTarget;
 import java.util.List;
@@ -50,7 +51,10 @@ public final class IcebergSink<R extends Record> implements JointSink<Object, R>
 
     @Override
     public void check(List<Origin<?, ?>> inputs) throws Exception {
-        target.check(List.of());
+        target.check(inputs.stream()
+                .filter(TableSource.class::isInstance)
+                .map(input -> ((TableSource<?>) input).table())
+                .toList());
     }
 
     @Override

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.plan.io.PartitionedWriter;
+import io.rondo.plan.storage.JobStorages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,8 @@ import org.apache.iceberg.io.CloseableIterable;
 final class Lake implements AutoCloseable {
     final TestCatalog address;
     final OpenCatalog catalog;
+
+    private final JobStorages.Use storages = JobStorages.use(uri -> new LocalStorage());
 
     Lake(TestCatalog address) throws Exception {
         this.address = address;
@@ -99,6 +103,7 @@ final class Lake implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        storages.close();
         catalog.close();
     }
 

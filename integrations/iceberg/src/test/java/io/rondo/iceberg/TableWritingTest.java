@@ -15,6 +15,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.Origin;
 import io.rondo.api.io.RecordReader;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
@@ -323,6 +324,17 @@ class TableWritingTest {
                         lake.table("absent").append(Id.class).creatingTable("day(id)"))
                 .forEach((words, sink) -> assertRefused(words, () -> sink.check(List.of())));
         assertFalse(lake.catalog.catalog().tableExists(TableIdentifier.of("db", "absent")));
+    }
+
+    @Test
+    void aJobMayAppendToATableThatItReadsButNotOverwriteIt() throws Exception {
+        create("t", Map.of(), optional(1, "id", Types.LongType.get()));
+        create("other", Map.of(), optional(1, "id", Types.LongType.get()));
+        Iceberg alias = Iceberg.jdbc(lake.address.uri() + "&cache_size=9", lake.address.warehouse());
+        List<Origin<?, ?>> inputs = List.of(alias.table("db.t").read(Id.class));
+        lake.table("t").append(Id.class).check(inputs);
+        lake.table("other").overwrite(Id.class).check(inputs);
+        assertRefused("also reads", () -> lake.table("t").overwrite(Id.class).check(inputs));
     }
 
     /** Takes a catalog, a warehouse and what to do. */

@@ -7,7 +7,10 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Text;
+import io.rondo.api.io.Attempt;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.SinkWriter;
 import io.rondo.base.config.Settings;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.planner.JobPlanner;
@@ -23,9 +26,12 @@ import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.io.PartitionedWriter;
 import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.plan.storage.JobStorages;
 import io.rondo.s3.S3Storage;
 import io.rondo.worker.run.DriverCommit;
 import io.rondo.worker.run.Recovered;
@@ -37,6 +43,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +56,7 @@ final class BucketJobs {
 
     private static final Settings SETTINGS = Settings.of(Map.of());
     private static final Set<String> CHANGES =
-            Set.of("put", "putIfAbsent", "putIfMatch", "delete", "beginUpload", "complete", "abort");
+            Set.of("put", "putIfAbsent", "putIfMatch", "create", "delete", "beginUpload", "complete", "abort");
 
     private BucketJobs() {}
 
@@ -97,9 +104,22 @@ final class BucketJobs {
 
     /** Runs as Spark's driver does, and replaces the output. */
     static void run(BucketStorage storage, String output, String version, Action beforeDecision) throws IOException {
-        RunStart start = new RunStart(new RunSites(uri -> storage, SETTINGS, Clock.SYSTEM), Runnable::run);
-        try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
-            JobRequest request = JobRequest.of(program, List.of(output), List.of(), Map.of(), SETTINGS, true);
+        run(storage, Job.class, List.of(output), version, beforeDecision);
+    }
+
+    /** For a program whose first output is its first argument. Each of its sinks gets {@link LakeTables#ROWS}. */
+    static void run(
+            BucketStorage storage,
+            Class<? extends Program> type,
+            List<String> arguments,
+            String version,
+            Action beforeDecision)
+            throws IOException {
+        String output = arguments.get(0);
+        Settings settings = Settings.of(Map.of("rondo.run-directory", output.split(",", 2)[0] + "-runs"));
+        RunStart start = new RunStart(new RunSites(uri -> storage, settings, Clock.SYSTEM), Runnable::run);
+        try (LoadedProgram program = LoadedProgram.load(List.of(), type.getName())) {
+            JobRequest request = JobRequest.of(program, arguments, List.of(), Map.of(), SETTINGS, true);
             JobPlanner.PlannedJob job =
                     new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, target -> {}, start);
             JobSubmission submission = JobPreparation.submission(request, job, new Artifacts(null, true));
@@ -107,14 +127,42 @@ final class BucketJobs {
             try (DriverCommit commit = start.commit(submission)) {
                 commit.reserve("j1-1");
                 List<PrivateFile> files = attempts(storage, output, submission.submission(), version);
+                String name = submission.uniqueName("j1-1");
+                writeSinks(storage, job.plan(), new Attempt(name, 0, 1, Object.class)); // a lost attempt
+                Map<Integer, String> receipts = writeSinks(storage, job.plan(), new Attempt(name, 0, 2, Object.class));
                 AttemptId attempt = new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0);
                 commit.prepare(
-                        List.of(new TaskManifest(attempt, List.of(new OutputFiles(0, List.of(), files)), Map.of())),
+                        List.of(new TaskManifest(
+                                attempt, List.of(new OutputFiles(0, List.of(), files)), Map.of(), receipts)),
                         Map.of());
                 beforeDecision.run();
                 commit.commit();
             }
         }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<Integer, String> writeSinks(BucketStorage storage, JobPlan plan, Attempt attempt)
+            throws IOException {
+        Map<Integer, String> receipts = new HashMap<>();
+        for (int output = 0; output < plan.outputs().size(); output++) {
+            if (plan.outputs().get(output).destination() instanceof Sink<?, ?> sink) {
+                JobStorages.Use storages = JobStorages.use(uri -> storage);
+                try (storages;
+                        SinkWriter<Object, Object> writer = ((Sink<Object, Object>) sink).open(attempt)) {
+                    for (LakeTables.Row row : LakeTables.ROWS) {
+                        if (writer instanceof PartitionedWriter<Object, Object> partitioned) {
+                            partitioned.begin(partitioned.partitionOf(row));
+                        }
+                        writer.write(null, row);
+                    }
+                    receipts.put(output, writer.prepare());
+                } catch (Exception e) {
+                    throw new IOException(e);
+                }
+            }
+        }
+        return receipts;
     }
 
     /** Leaves the record of a run that dies as it reserves its first output, which is in a bucket. */
@@ -153,6 +201,12 @@ final class BucketJobs {
 
     /** As {@code bin/rondo recover} would, so many milliseconds from now. */
     static List<Recovered> recover(String output, long later) throws IOException {
+        return recover(output, later, (run, own) -> {
+            throw new AssertionError("the job has no sinks");
+        });
+    }
+
+    static List<Recovered> recover(String output, long later, Recovery.Programs programs) throws IOException {
         Clock clock = new Clock() {
             @Override
             public long millis() {
@@ -164,9 +218,7 @@ final class BucketJobs {
                 return Clock.SYSTEM.nanos();
             }
         };
-        return new Recovery(new RunSites(uri -> S3, SETTINGS, clock), recovered -> {}).at(output, (run, own) -> {
-            throw new AssertionError("the job has no sinks");
-        });
+        return new Recovery(new RunSites(uri -> S3, SETTINGS, clock), recovered -> {}).at(output, programs);
     }
 
     static List<FileSlice> plan(BucketStorage storage, String path) throws IOException {

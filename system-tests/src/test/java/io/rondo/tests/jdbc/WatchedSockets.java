@@ -6,23 +6,29 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 import javax.net.SocketFactory;
 
-/** Sockets for PostgreSQL's driver that let a test act just before a prepared transaction is committed. */
+/** Sockets for PostgreSQL's driver that let a test act just before a request is sent. */
 public final class WatchedSockets extends SocketFactory {
     /** Static, since the driver makes the factory from its name. */
     static volatile Runnable beforeCommit = () -> {};
+
+    /** Gets the bytes of each request as text, and its socket. */
+    public static volatile BiConsumer<String, Socket> beforeRequest = (request, socket) -> {};
 
     @Override
     public Socket createSocket() {
         return new Socket() {
             @Override
             public OutputStream getOutputStream() throws IOException {
+                Socket socket = this;
                 return new FilterOutputStream(super.getOutputStream()) {
                     @Override
                     public void write(byte[] bytes, int offset, int length) throws IOException {
-                        if (new String(bytes, offset, length, StandardCharsets.ISO_8859_1)
-                                .contains("COMMIT PREPARED")) {
+                        String request = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+                        beforeRequest.accept(request, socket);
+                        if (request.contains("COMMIT PREPARED")) {
                             beforeCommit.run();
                         }
                         out.write(bytes, offset, length);

@@ -16,6 +16,8 @@ import io.rondo.client.Rondo;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.buckets.LakeTables;
+import io.rondo.tests.buckets.LakeTables.Row;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -37,11 +39,9 @@ final class DoomedRuns {
 
     private DoomedRuns() {}
 
-    record Row(long id) {}
-
     /**
      * Writes the table NAME and, unless that begins with "table", two directories that are not siblings. If it contains
-     * "bucket", there is a third in a bucket.
+     * "bucket", there is a third in a bucket, and if it contains "lake", there are two Iceberg tables.
      */
     static final class Job implements Program {
         @Override
@@ -57,6 +57,9 @@ final class DoomedRuns {
             }
             if (args.get(2).contains("bucket")) {
                 rows.write(Text.table(System.getProperty(BUCKET) + "/" + args.get(2) + "/c"));
+            }
+            if (args.get(2).contains("lake")) {
+                lake(args.get(0), args.get(1), args.get(2)).write(rows);
             }
             rows.write(
                     Jdbc.database(args.get(1)).password(() -> Postgres.PASSWORD).table(args.get(2), Row.class));
@@ -77,6 +80,10 @@ final class DoomedRuns {
                             .password(() -> Postgres.PASSWORD)
                             .table(args.get(2), Row.class));
         }
+    }
+
+    static LakeTables lake(String directory, String url, String name) {
+        return new LakeTables(url, (name.contains("bucket") ? System.getProperty(BUCKET) : directory) + "/lake", name);
     }
 
     static Rondo engine(String directory) {

@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
@@ -66,6 +67,8 @@ class KilledRunsTest {
     private static final int KILLS = Integer.getInteger("rondo.kills", 2);
     private static final int KILLS_WORTH_AN_ARCHIVE = 10;
     private static final int MAX_DELAY_NANOS = 10_000_000;
+    /** A step of an Iceberg table has many requests. */
+    private static final int MAX_LAKE_DELAY_NANOS = 150_000_000;
 
     private static Postgres server;
     /** Has no password, which the job fetches. */
@@ -273,7 +276,7 @@ class KilledRunsTest {
             DoomedRuns.run(counted, directory.toString(), url, table("rehearsal"));
         }
         if (KILLS >= KILLS_WORTH_AN_ARCHIVE) {
-            archiveClasses();
+            archiveClasses("archived");
         }
         Random random = new Random(SEED);
         KillTally tally = new KillTally();
@@ -296,11 +299,11 @@ class KilledRunsTest {
                 Of %d killed runs: %s.""".formatted(KILLS, tally));
     }
 
-    private void archiveClasses() throws Exception {
+    private void archiveClasses(String name) throws Exception {
         String jars = ClassPaths.ofJars(directory);
         Path archive = directory.resolve("classes.jsa");
         classOptions = List.of("-cp", jars, "-XX:ArchiveClassesAtExit=" + archive);
-        start(List.of(table("archived") + ":0")).transferTo(Writer.nullWriter());
+        start(List.of(table(name) + ":0")).transferTo(Writer.nullWriter());
         assertEquals(0, doomed.waitFor());
         classOptions = List.of("-cp", jars, "-XX:SharedArchiveFile=" + archive);
     }
@@ -397,24 +400,68 @@ class KilledRunsTest {
     @Tag("faults")
     @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
     void afterAKillAtARandomMomentTheNextRunLeavesABucketsOutputOnce() throws Exception {
-        withBucket((objects, bucket) -> {
-            AtomicInteger points = new AtomicInteger();
-            try (Rondo counted = Faults.under(
-                    point -> points.addAndGet(DoomedRuns.isOfJob(point) ? 1 : 0),
-                    () -> DoomedRuns.engine(directory.toString()))) {
-                DoomedRuns.run(counted, directory.toString(), url, table("bucket_rehearsal"));
-            }
-            Random random = new Random(SEED);
-            for (int i = 0; i < KILLS; i++) {
-                String name = table("bucket_random_" + i);
-                startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
-                LockSupport.parkNanos(random.nextInt(MAX_DELAY_NANOS));
-                kill();
-                setHeartbeat(objects, bucket, name, 0);
-                assertTrue(end(rondo, name).matches("succeeded|output-exists"), name + ", seed " + SEED);
-                assertOnce(objects, bucket, name);
-            }
+        withBucket((objects, bucket) -> killAtRandom(objects, bucket, "bucket_random_", MAX_DELAY_NANOS));
+    }
+
+    @Test
+    void runsThatAlsoWriteIcebergTablesAreRecoveredByTheNextRunOrTheCommand() throws Exception {
+        List<String> jobs = List.of(
+                table("lake_undone") + ":RUN_DECIDING",
+                table("lake_finished") + ":SINK_PUBLISHED",
+                table("lake_command") + ":RUN_DECIDED");
+        startUntilReached(jobs);
+        kill();
+        assertEquals("FINISHED", recover("lake_command"));
+        run("lake_undone");
+        run("lake_finished");
+        for (String job : jobs) {
+            assertOnce(job.split(":", 2)[0]);
+        }
+    }
+
+    @Test
+    @Tag("faults")
+    @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
+    void afterAKillAtARandomMomentTheNextRunLeavesABucketAndIcebergTablesOnce() throws Exception {
+        withBucket(ObjectServer.Kind.MINIO, (objects, bucket) -> {
+            archiveClasses("bucket_lake_archived");
+            int undone = killAtRandom(objects, bucket, "bucket_lake_", MAX_LAKE_DELAY_NANOS);
+            String result = undone + " before the decision, " + (KILLS - undone) + " after it";
+            FaultsPage.publish(
+                    "lake-kills", KILLS + " kills", KILLS + " passed: " + result, """
+                    # A job with a bucket, Iceberg and a database, killed and run again
+
+                    The job writes a directory in a bucket, two Iceberg tables there, two local directories and a PostgreSQL
+                    table. Its process gets `kill -9` up to 150 ms after a random fault point. After the next run each output
+                    must be there once, with no pending upload, unnamed data file or manifest, table property, staging table
+                    or prepared transaction left behind.
+
+                    Of %d kills: %s.""".formatted(KILLS, result));
         });
+    }
+
+    /** Returns the number of runs that had not decided. */
+    private int killAtRandom(ObjectServer objects, String bucket, String prefix, int maxDelayNanos) throws Exception {
+        AtomicInteger points = new AtomicInteger();
+        try (Rondo counted = Faults.under(
+                point -> points.addAndGet(DoomedRuns.isOfJob(point) ? 1 : 0),
+                () -> DoomedRuns.engine(directory.toString()))) {
+            DoomedRuns.run(counted, directory.toString(), url, table(prefix + "rehearsal"));
+        }
+        Random random = new Random(SEED);
+        int undecided = 0;
+        for (int i = 0; i < KILLS; i++) {
+            String name = table(prefix + i);
+            startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
+            LockSupport.parkNanos(random.nextInt(maxDelayNanos));
+            kill();
+            Pattern decided = Pattern.compile(name + "/.*/(decision|_SUCCESS)");
+            undecided += objects.keys(bucket).stream().anyMatch(decided.asMatchPredicate()) ? 0 : 1;
+            setHeartbeat(objects, bucket, name, 0);
+            assertTrue(end(rondo, name).matches("succeeded|output-exists"), name + ", seed " + SEED);
+            assertOnce(objects, bucket, name);
+        }
+        return undecided;
     }
 
     private interface BucketTrial {
@@ -422,7 +469,11 @@ class KilledRunsTest {
     }
 
     private void withBucket(BucketTrial trial) throws Exception {
-        try (ObjectServer objects = new ObjectServer(ObjectServer.Kind.SEAWEEDFS)) {
+        withBucket(ObjectServer.Kind.SEAWEEDFS, trial);
+    }
+
+    private void withBucket(ObjectServer.Kind kind, BucketTrial trial) throws Exception {
+        try (ObjectServer objects = new ObjectServer(kind)) {
             String bucket = objects.newBucket();
             environment.putAll(objects.environment());
             System.setProperty(DoomedRuns.BUCKET, "s3://" + bucket);
@@ -453,7 +504,7 @@ class KilledRunsTest {
         }
     }
 
-    private void assertOnce(ObjectServer objects, String bucket, String name) throws IOException {
+    private void assertOnce(ObjectServer objects, String bucket, String name) throws Exception {
         List<String> keys = objects.keys(bucket).stream()
                 .filter(key -> key.startsWith(name + "/"))
                 .toList();
@@ -594,9 +645,16 @@ class KilledRunsTest {
                 name + ", seed " + SEED);
     }
 
-    private void assertOnce(String name) throws IOException {
+    private void assertOnce(String name) throws Exception {
         String which = name + ", seed " + SEED;
         assertRowsOnce(name);
+        if (name.contains("lake")) {
+            long rows = DoomedRuns.ROWS;
+            assertEquals(
+                    List.of(rows, rows),
+                    DoomedRuns.lake(directory.toString(), url, name).rows(true),
+                    which);
+        }
         if (!name.startsWith("table")) {
             Path a = directory.resolve(name).resolve("one/a b");
             Path b = directory.resolve(name).resolve("two/b");

@@ -1,0 +1,52 @@
+package io.rondo.iceberg;
+
+import static io.rondo.iceberg.Lake.Job.CLEAN;
+import static io.rondo.iceberg.Lake.Job.END;
+import static io.rondo.iceberg.Lake.Job.PUBLISH;
+import static io.rondo.iceberg.Lake.Job.RESERVE;
+
+import io.rondo.iceberg.Lake.Job;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The same steps with a REST catalog, which sets properties without a condition and can leave a commit's state open. */
+@Tag("exhaustive")
+class RestCommitTest extends TableCommitTest {
+    private RestFront server;
+
+    @Override
+    TestCatalog catalog() throws Exception {
+        server = new RestFront(directory.toString());
+        return new TestCatalog(server.uri(), directory.toString());
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.close();
+    }
+
+    /** The first makes the client throw CommitStateUnknownException, and the second answers a request that was sent twice. */
+    @Test
+    void aCommitThatIsAnsweredWithAnErrorKeepsItsFilesAndIsNotRepeated() throws Exception {
+        int jobs = 0;
+        for (int status : List.of(500, 409)) {
+            Job<Sale> job = append("NL").take(RESERVE, PUBLISH);
+            server.falseStatus.set(status);
+            job.take(PUBLISH, END);
+            assertTable(++jobs, jobs, "after " + status);
+        }
+    }
+
+    @Test
+    void lateCopiesOfRequestsDoNotLetAPublicationHappenAgain() throws Exception {
+        Job<Sale> job = append("NL").take(RESERVE, CLEAN);
+        append("DE").run();
+        lake.load("t").expireSnapshots().expireOlderThan(Long.MAX_VALUE).commit();
+        server.replay(commit -> commit.contains(job.id));
+        job.take(PUBLISH, END);
+        server.replay(commit -> commit.contains("add-snapshot"));
+        assertTable(2, 1, "afterwards");
+    }
+}
