@@ -35,6 +35,7 @@ final class BenchmarkTable {
             "invertedindex",
             "pagerank",
             "files",
+            "incremental",
             "skew-even",
             "skew-half",
             "skew-partition",
@@ -98,6 +99,7 @@ final class BenchmarkTable {
             case "join", "join-reduce" -> join(name);
             case "pagerank" -> pageRank();
             case "files" -> files();
+            case "incremental" -> incremental();
             case "skew-even" -> skew(name, false);
             case "skew-half" -> skew(name, true);
             case "skew-partition" -> skewedPartition(name);
@@ -294,6 +296,45 @@ final class BenchmarkTable {
                 List.of(
                         systems.rondo("Rondo, one file", "wordcount", one),
                         systems.rondo("Rondo, 10,000 files", "wordcount", inputs.pieces(one, 10_000))));
+    }
+
+    private BenchmarkRow incremental() throws IOException, InterruptedException {
+        long consumed = scaled(100_000);
+        return new BenchmarkRow(
+                "incremental",
+                "Word count of ten new files of 100 kB, alone and among files that an earlier run has read.",
+                false,
+                List.of(
+                        systems.rondo("Rondo, ten files", "wordcount", inputs.pieces(inputs.text(1_000_000), 10)),
+                        afterConsuming(consumed),
+                        afterConsuming(2 * consumed)));
+    }
+
+    /** Each run begins with a copy of the same position. */
+    private Contender afterConsuming(long count) throws IOException, InterruptedException {
+        Path input = directory.resolve("arrived-" + count);
+        Path saved = directory.resolve("position-" + count);
+        Path position = directory.resolve("position");
+        Contender job = systems.rondo(String.format(Locale.ROOT, "Rondo, after %,d files", count), "wordcount", input)
+                .withOptions("--incremental", position.toString());
+        if (!Files.exists(saved)) {
+            System.err.println("making " + input);
+            for (Path stale : List.of(input, position, job.output())) {
+                RowRunner.remove(stale);
+            }
+            Files.createDirectories(input);
+            for (long i = 0; i < count; i++) {
+                Files.writeString(input.resolve("earlier-" + i), "word\n");
+            }
+            MeasuredProcess.run(job.command(), directory, directory.resolve("log-arrived"));
+            try (Stream<Path> news = Files.list(inputs.pieces(inputs.text(1_000_000), 10))) {
+                for (Path file : news.toList()) {
+                    Files.copy(file, input.resolve(file.getFileName()));
+                }
+            }
+            Files.move(position, saved);
+        }
+        return job.afterCopying(saved, position);
     }
 
     private BenchmarkRow skew(String name, boolean skewed) throws IOException {

@@ -37,6 +37,13 @@ record Contender(String system, boolean slow, List<String> command, Path output,
         return with(Stream.concat(Stream.of("env", assignment), command.stream()));
     }
 
+    /** The same after a directory has been replaced by a copy of another, which counts for its time. */
+    Contender afterCopying(Path from, Path to) {
+        String script = "rm -rf \"$2\" && cp -R \"$1\" \"$2\" && shift 2 && exec \"$@\"";
+        return with(
+                Stream.concat(Stream.of("sh", "-c", script, "sh", from.toString(), to.toString()), command.stream()));
+    }
+
     private Contender with(Stream<String> words) {
         return new Contender(system, slow, words.toList(), output, servers);
     }

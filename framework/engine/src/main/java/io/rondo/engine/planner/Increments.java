@@ -183,11 +183,11 @@ final class Increments {
     /** Throws if there are incremental inputs, and none has anything to read. */
     void requireNews(Runnable otherwise) {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
-        String whole = option.isEmpty() ? "" : wholeFiles();
+        String whole = option.isEmpty() ? "" : wholeInputs();
         if (!whole.isEmpty()) { // the option has guessed which side is which, so a mistake must show
             LoggerFactory.getLogger(Increments.class)
                     .warn(
-                            "Read whole in each run, for a lookup or as the other side of a join: {}",
+                            "Read whole in each run, as a lookup, the other side of a join or a source: {}",
                             ControlCharacters.escaped(whole));
         }
         if (!news.isEmpty() && news.stream().noneMatch(News::any)) {
@@ -199,11 +199,11 @@ final class Increments {
         }
     }
 
-    private String wholeFiles() {
+    private String wholeInputs() {
         List<String> names = new ArrayList<>();
         for (int place = 0; place < plan.inputs().size(); place++) {
-            if (!files.containsKey(place)) {
-                input(place).files().ifPresent(input -> names.add(input.name()));
+            if (!files.containsKey(place) && !splits.containsKey(place)) {
+                names.add(input(place).origin().name());
             }
         }
         return String.join(", ", names);

@@ -43,7 +43,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old) {
             }
             Version now = version(found);
             next.add(uri, now);
-            boolean changed = before.isPresent() && !before.get().equals(now);
+            boolean changed = before.isPresent() && !now.isSame(before.get());
             if (changed) {
                 changes.add(change(uri, before.get(), now));
             }

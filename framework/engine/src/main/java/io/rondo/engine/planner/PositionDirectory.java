@@ -16,7 +16,6 @@ import io.rondo.plan.storage.Storage;
 import io.rondo.plan.storage.Storage.Entry;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -159,22 +158,17 @@ public final class PositionDirectory {
 
     /** The files of the directory or, between the two renames that replace it on a file system, of the old one. */
     private List<Entry> located() throws IOException {
-        if (storage instanceof OutputStorage && storage.stat(uri).isEmpty()) {
-            for (String old : replaced()) {
-                List<Entry> files = files(old);
-                if (storage.stat(uri).isEmpty()) { // the old one is deleted only when the new one is in place
-                    return files;
-                }
+        List<Entry> files = files(uri);
+        if (!files.isEmpty() || !(storage instanceof OutputStorage)) {
+            return files;
+        }
+        for (String old : replaced()) {
+            files = files(old);
+            if (!files.isEmpty() && storage.stat(uri).isEmpty()) {
+                return files;
             }
         }
-        List<Entry> files = files(uri);
-        if (files.isEmpty()
-                && storage instanceof OutputStorage
-                && storage.stat(uri).isEmpty()
-                && !replaced().isEmpty()) {
-            throw new NoSuchFileException(uri); // the next run has moved it in turn
-        }
-        return files;
+        return files(uri); // the old one is deleted only when the new one is in place
     }
 
     private List<String> replaced() throws IOException {

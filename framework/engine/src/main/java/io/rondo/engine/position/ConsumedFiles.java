@@ -13,7 +13,12 @@ public final class ConsumedFiles {
     final Map<String, Directory> directories = new LinkedHashMap<>();
 
     /** @param stamp as {@link io.rondo.plan.storage.Storage#stamp} gives it */
-    public record Version(long length, String stamp) {}
+    public record Version(long length, String stamp) {
+        /** As {@code equals}, whose generated code is slow until it is compiled. */
+        public boolean isSame(Version other) {
+            return length == other.length && stamp.equals(other.stamp);
+        }
+    }
 
     /** @param absences how many committed runs in a row have found no file in it */
     record Directory(int absences, Map<String, Version> files) {}

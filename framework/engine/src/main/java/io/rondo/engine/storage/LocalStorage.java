@@ -8,12 +8,15 @@ import io.rondo.base.disk.ScratchDirectories;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -25,10 +28,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Files of the local file system, scheme {@code file}. An entry's identity is the file key, the size and the
@@ -38,6 +42,8 @@ public final class LocalStorage implements OutputStorage {
     private static final long BLOCK = 64L << 20;
     /** The longest file name in bytes, on all common file systems. */
     private static final int MAX_NAME = 255;
+    /** A directory of so many files is worth several threads. */
+    private static final int MANY_FILES = 10_000;
 
     @Override
     public String scheme() {
@@ -62,16 +68,24 @@ public final class LocalStorage implements OutputStorage {
     }
 
     private static Entry entry(Path path) throws IOException {
+        return entry(path, uri(path));
+    }
+
+    private static Entry entry(Path path, String uri) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
         String identity = attributes.isDirectory()
                 ? String.valueOf(attributes.fileKey())
                 : attributes.fileKey() + "/" + attributes.size() + "/"
                         + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS);
-        return new Entry(uri(path), attributes.isDirectory(), attributes.size(), identity);
+        return new Entry(uri, attributes.isDirectory(), attributes.size(), identity);
     }
 
     @Override
     public String name(Entry entry) {
+        String last = entry.uri().substring(entry.uri().lastIndexOf('/') + 1);
+        if (needsNoEscape(last)) {
+            return last;
+        }
         Path name = path(entry.uri()).getFileName();
         return name == null ? "" : name.toString();
     }
@@ -108,17 +122,47 @@ public final class LocalStorage implements OutputStorage {
 
     @Override
     public List<Entry> list(String uri) throws IOException {
-        List<Entry> entries = new ArrayList<>();
-        try (Stream<Path> children = Files.list(path(uri))) {
-            for (Path child : (Iterable<Path>) children.sorted()::iterator) {
-                try {
-                    entries.add(entry(child));
-                } catch (NoSuchFileException e) {
-                    continue; // a broken link, or a file that was just removed
-                }
+        Path directory = path(uri);
+        List<Path> names = new ArrayList<>();
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+            children.forEach(child -> names.add(child.getFileName()));
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        Collections.sort(names);
+        String parent = uri(directory);
+        String prefix = parent.endsWith("/") ? parent : parent + "/";
+        try {
+            return (names.size() < MANY_FILES ? names.stream() : names.parallelStream())
+                    .map(name -> child(directory, prefix, name))
+                    .filter(Objects::nonNull)
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Null for a broken link, or a file that was just removed. */
+    private static Entry child(Path directory, String prefix, Path name) {
+        Path path = directory.resolve(name);
+        String text = name.toString();
+        try {
+            return entry(path, needsNoEscape(text) ? prefix + text : uri(path)); // Path.toUri asks the disk again
+        } catch (NoSuchFileException e) {
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean needsNoEscape(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (!(c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c >= 'A' && c <= 'Z' || "-_.=".indexOf(c) >= 0)) {
+                return false;
             }
         }
-        return entries;
+        return !name.isEmpty();
     }
 
     @Override
