@@ -173,6 +173,10 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
                     + Clause.textOf(last.value()) + " (at least " + (passed - last.passed())
                     + "). No run reads them, unless the position is reset.");
         }
+        if (!key.relation().has(key.compared(">=", List.of(last.value())))) {
+            Connectors.warn(name() + ": no row's " + column + " reaches the position " + Clause.textOf(last.value())
+                    + " any more. If the values have begun again, reset the position.");
+        }
         return passed;
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class RowStream implements Closeable {
     private static final int FIRST_FETCH_ROWS = 8;
-    private static final int MAX_FETCH_ROWS = 2_000;
+    private static final int MAX_FETCH_ROWS = 1_000;
     private static final int FETCH_BYTES = 4 << 20;
 
     /** A statement, and the columns of its rows. */
