@@ -4,103 +4,97 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A job's row in the table {@code rondo_commits}. Its state becomes {@code published} in the transaction that copies
- * the job's rows, so it tells whether they are there. It also has the number of the latest call, by which late calls
- * are refused. For those it stays a week after the job's end.
- *
- * @param id the name of the job's first staging table
+ * What a database knows of a job's commit. Its state becomes {@code published} in the transaction that copies the job's
+ * rows, so it tells whether they are there. It also has the number of the latest call, by which late calls are refused.
+ * For those it stays a week after the job's end.
  */
-record Marker(Session session, String id, String job) {
+abstract class Marker {
     /** The rows are not in the target. */
     static final String OPEN = "open";
 
+    /** The rows have passed all checks, and are copied after the decision. */
+    static final String CHECKED = "checked";
+
     static final String PUBLISHED = "published";
+
     /** Set by a person, to have the rows copied anew after their transaction was rolled back by hand. */
     static final String REPEAT = "repeat";
 
-    boolean tableExists() throws SQLException {
-        return session.texts("SELECT to_regclass('rondo_commits')").get(0) != null;
+    /** Their names in lower case are those of columns. */
+    enum Field {
+        STATE,
+        LATEST_CALL,
+        /** Lines of text: the receipts of the chosen attempts, and a {@link Change} for each table. */
+        RECEIPTS,
+        ENDED
     }
 
-    boolean mayCreateTable() throws SQLException {
-        return session.query(row -> row.getBoolean(1), "SELECT has_schema_privilege(current_schema(), 'CREATE')")
-                .get(0);
+    /** The name of the job's first staging table. */
+    final String id;
+
+    final String job;
+
+    Marker(String id, String job) {
+        this.id = id;
+        this.job = job;
     }
 
-    /** The lock is needed, since two sessions may both find that the table does not exist. */
-    void createTable() throws SQLException {
-        session.execute("""
-                DO $$ BEGIN
-                  PERFORM pg_advisory_xact_lock(hashtext('rondo_commits'));
-                  CREATE TABLE IF NOT EXISTS rondo_commits (
-                    id text PRIMARY KEY, job text NOT NULL, state text NOT NULL, latest_call bigint NOT NULL,
-                    receipts text[], ended timestamptz);
-                END $$""");
-    }
+    /** Makes the place of markers, if it is missing. Called outside a transaction. */
+    abstract void createStore() throws SQLException;
 
-    /**
-     * Makes this call the latest. Waits while an earlier one has the row locked, and throws if there was a later one.
-     */
-    void claim(long call) throws SQLException {
-        session.execute(
-                "INSERT INTO rondo_commits SELECT ?, ?, ?, ?"
-                        + " WHERE NOT EXISTS (SELECT FROM rondo_commits WHERE id = ?) ON CONFLICT DO NOTHING",
-                id,
-                job,
-                OPEN,
-                call,
-                id);
-        requireLatest(session.execute(
-                "UPDATE rondo_commits SET latest_call = ? WHERE id = ? AND latest_call <= ?", call, id, call));
-    }
+    /** Locks the marker until the transaction ends; a new one is open. */
+    abstract void lock() throws SQLException;
 
-    /** Locks the row until the transaction ends, if this is still the latest call and the job has not ended. */
-    void lock(long call) throws SQLException {
-        requireLatest(session.texts(
-                        "SELECT id FROM rondo_commits WHERE id = ? AND latest_call = ? AND ended IS NULL FOR UPDATE",
-                        id,
-                        call)
-                .size());
-    }
+    /** Returns null if there is no value, or no marker. Never waits for a lock on the marker. */
+    abstract String get(Field field) throws SQLException;
 
-    private void requireLatest(long rows) throws SQLException {
-        if (rows == 0) {
-            throw new SQLException("A later call has taken over the commit of " + job + ".");
-        }
-    }
+    abstract void setState(String state) throws SQLException;
 
-    /** Keeps the receipts of the chosen attempts, for {@link #REPEAT}. */
-    void keep(List<String> receipts, long call) throws SQLException {
-        session.execute(
-                "UPDATE rondo_commits SET receipts = ? WHERE id = ? AND latest_call = ?",
-                receipts.toArray(String[]::new),
-                id,
-                call);
+    abstract void setLatestCall(long call) throws SQLException;
+
+    abstract void setReceipts(List<String> lines) throws SQLException;
+
+    /** Notes the job's end, and drops the receipts. */
+    abstract void end() throws SQLException;
+
+    /** Removes the markers of jobs that ended long ago. Called outside a transaction. */
+    abstract void removeOld() throws SQLException;
+
+    /** The statement by which a person sets the state. */
+    abstract String statementFor(String state);
+
+    boolean is(String state) throws SQLException {
+        return state.equals(get(Field.STATE));
     }
 
     List<String> receipts() throws SQLException {
-        return session.texts("SELECT unnest(receipts) FROM rondo_commits WHERE id = ?", id);
+        String lines = get(Field.RECEIPTS);
+        return lines == null ? List.of() : lines.lines().toList();
     }
 
-    boolean is(String state) throws SQLException {
-        return session.texts("SELECT state FROM rondo_commits WHERE id = ?", id).contains(state);
+    void requireNoLaterCall(long call) throws SQLException {
+        String latest = get(Field.LATEST_CALL);
+        if (latest != null && Long.parseLong(latest) > call) {
+            throw takenOver();
+        }
     }
 
-    /** Returns false if the state is another than {@code from}. */
-    boolean setPublished(String from) throws SQLException {
-        return session.execute("UPDATE rondo_commits SET state = ? WHERE id = ? AND state = ?", PUBLISHED, id, from)
-                == 1;
+    /** Makes this call the latest. Waits while an earlier one has the lock, and throws if there was a later one. */
+    void claim(long call) throws SQLException {
+        lock();
+        requireNoLaterCall(call);
+        setLatestCall(call);
     }
 
-    /** The statement by which a person sets the state. */
-    String statementFor(String state) {
-        return "UPDATE rondo_commits SET state = '" + state + "' WHERE id = '" + id + "'";
+    /** Takes the lock, if this is still the latest call and the job has not ended. */
+    void hold(long call) throws SQLException {
+        lock();
+        if (!Long.toString(call).equals(get(Field.LATEST_CALL)) || get(Field.ENDED) != null) {
+            throw takenOver();
+        }
     }
 
-    /** Notes the job's end, and removes the rows of jobs that ended long ago. */
-    void end() throws SQLException {
-        session.execute("UPDATE rondo_commits SET ended = now(), receipts = NULL WHERE id = ?", id);
-        session.execute("DELETE FROM rondo_commits WHERE id IN (SELECT id FROM rondo_commits"
-                + " WHERE ended < now() - interval '7 days' FOR UPDATE SKIP LOCKED)");
+    private SQLException takenOver() {
+        return new SQLException("A later call has taken over the commit of " + job + ".");
     }
 }

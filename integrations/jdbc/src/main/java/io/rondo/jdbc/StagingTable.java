@@ -1,14 +1,22 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The table in which all attempts of a job leave their rows for one target, each row with the number of its attempt. It
  * has the types of the target's columns and none of its constraints, so attempts never wait for each other.
+ *
+ * @param table the SQL that names the target
  */
-record StagingTable(String name, Table<?> target) {
+record StagingTable(String name, String table, RowType<?> type, WriteMode mode) {
     /** What one attempt has staged. */
     record Receipt(String table, long attempt, long rows) {
         static Receipt parse(String text) {
@@ -21,51 +29,104 @@ record StagingTable(String name, Table<?> target) {
         }
     }
 
-    /**
-     * Creates the table. It also runs EXPLAIN on the later copy, to fail early if the user may not insert these
-     * columns.
-     */
-    void create(Session session) throws SQLException {
-        String columns = Table.Column.list(target.columns(session));
-        session.execute("CREATE TABLE IF NOT EXISTS " + name + " AS SELECT 0::bigint AS rondo_attempt, " + columns
-                + " FROM " + target.name() + " WITH NO DATA");
-        session.execute("EXPLAIN " + copyStatement(columns));
-    }
+    /** The column of a record's component. */
+    record Column(int field, String quoted, SqlType type) {}
 
-    private String copyStatement(String columns) {
-        return "INSERT INTO " + target.name() + " (" + columns + ") SELECT " + columns + " FROM " + name;
-    }
-
-    /** Takes the attempt's number, and a value for each column. */
-    String insertStatement(List<Table.Column> columns) {
-        return "INSERT INTO " + name + " (rondo_attempt, " + Table.Column.list(columns) + ") VALUES (?"
-                + ", ?".repeat(columns.size()) + ")";
-    }
-
-    /**
-     * Copies the rows of the chosen attempts. They are counted here, since a trigger of the target may send them
-     * elsewhere.
-     *
-     * @param receipts of this table and others
-     */
-    void copy(Session session, List<String> receipts) throws SQLException {
-        List<Receipt> own = receipts.stream()
-                .map(Receipt::parse)
-                .filter(receipt -> receipt.table.equals(name))
-                .toList();
-        long[] attempts = own.stream().mapToLong(Receipt::attempt).toArray();
-        long written = own.stream().mapToLong(Receipt::rows).sum();
-        String chosen = " WHERE rondo_attempt IN (SELECT unnest(?))";
-        long found = session.query(row -> row.getLong(1), "SELECT count(*) FROM " + name + chosen, attempts)
-                .get(0);
-        if (found != written) {
-            throw new IllegalPlan("The staging table " + name + " has " + found + " of the " + written
-                    + " rows that tasks wrote. It was changed, or the database has lost data.");
+    /** The places of components that are called by their own names or by those of their columns. */
+    static List<Integer> fields(RowType<?> type, List<String> names) {
+        List<String> components =
+                type.fields().stream().map(RowType.Field::component).toList();
+        List<Integer> fields = new ArrayList<>();
+        for (String name : names) {
+            int field = components.contains(name) ? components.indexOf(name) : type.fieldOf(name);
+            if (field < 0) {
+                throw new IllegalPlan("The upsert names " + name + ", which " + type + " does not have. Choose among "
+                        + String.join(", ", components) + ".");
+            }
+            fields.add(field);
         }
-        session.execute(copyStatement(Table.Column.list(target.columns(session))) + chosen, attempts);
+        return fields.stream().distinct().toList();
     }
 
-    void drop(Session session) throws SQLException {
-        session.execute("DROP TABLE IF EXISTS " + name);
+    /** Creates the table, and fails early if the job's statements will not be accepted. */
+    void create(Server server) throws SQLException {
+        if (mode.createsTable() && !server.exists(table)) {
+            server.createStaging(name, declarations(server, false));
+            Load load = load(server, List.of());
+            server.requireCreatable(table, load.change().definition());
+            load.checkRows();
+        } else {
+            server.requireTransactional(table);
+            List<Column> columns = match(server, server.columns(table));
+            server.createStaging(
+                    name, table, columns.stream().map(Column::quoted).toList());
+            load(server, List.of()).explain();
+        }
+    }
+
+    /** The staged columns, in the order of the components. */
+    List<Column> columns(Server server) throws SQLException {
+        return match(server, server.stagedColumns(name));
+    }
+
+    private List<Column> match(Server server, Map<String, SqlType> present) {
+        List<String> names = List.copyOf(present.keySet());
+        int[] positions;
+        try {
+            positions = type.positionsIn(names);
+        } catch (BadValue e) {
+            throw new IllegalPlan(e.getMessage() + ".", e);
+        }
+        if (Arrays.stream(positions).allMatch(position -> position < 0)) {
+            throw new IllegalPlan("The table " + table + " has no column of " + type + ". Rename its components.");
+        }
+        return IntStream.range(0, positions.length)
+                .filter(field -> positions[field] >= 0)
+                .mapToObj(field -> {
+                    String column = names.get(positions[field]);
+                    return new Column(field, server.quoted(column), present.get(column));
+                })
+                .toList();
+    }
+
+    /** @param receipts of the chosen attempts, for this table and others */
+    Load load(Server server, List<String> receipts) throws SQLException {
+        List<Column> columns = columns(server);
+        Change change = new Change(
+                mode.replaced(),
+                quoted(columns, mode.key()),
+                quoted(columns, mode.added()),
+                mode.createsTable() ? declarations(server, true) : "");
+        return new Load(server, this, change, receipts);
+    }
+
+    private List<String> quoted(List<Column> columns, List<String> components) {
+        return fields(type, components).stream()
+                .map(field -> columns.stream()
+                        .filter(column -> column.field() == field)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalPlan("The upsert names "
+                                + type.fields().get(field).component() + ", for which " + table + " has no column."))
+                        .quoted())
+                .toList();
+    }
+
+    /** The columns of a table that is made from the record. */
+    private String declarations(Server server, boolean withConstraints) {
+        List<Integer> key = fields(type, mode.key());
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < type.fields().size(); i++) {
+            RowType.Field field = type.fields().get(i);
+            boolean required = key.contains(i) || !field.type().nullable();
+            parts.add(server.quoted(field.name()) + " " + server.declare(field.type(), key.contains(i) ? key.size() : 0)
+                    + (withConstraints && required ? " NOT NULL" : ""));
+        }
+        if (withConstraints && !key.isEmpty()) {
+            List<String> names = key.stream()
+                    .map(field -> server.quoted(type.fields().get(field).name()))
+                    .toList();
+            parts.add("PRIMARY KEY (" + String.join(", ", names) + ")");
+        }
+        return String.join(", ", parts);
     }
 }

@@ -5,94 +5,127 @@ import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
-import io.rondo.formats.row.ScalarType;
-import io.rondo.formats.row.StoredValues;
 import java.io.IOException;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
-/**
- * Inserts an attempt's rows into a staging table. Each batch is committed, so no transaction lasts as long as a task.
- */
+/** Sends an attempt's rows to a staging table. Each batch is committed, so no transaction lasts as long as a task. */
 final class StagingWriter<R> implements SinkWriter<Object, R> {
-    private static final int BATCH_ROWS = 1024;
-    private static final int BATCH_BYTES = 4 << 20;
+    private record EncodedColumn(int field, String quoted, UnaryOperator<Object> encoder) {}
 
-    private final Session session;
+    /** What the staging table asks of the rows. */
+    private record Layout(List<EncodedColumn> columns, Batch batch) {}
+
+    private final Link link;
+    private final JdbcUrl url;
+    private final String job;
     private final StagingTable staging;
     private final RowType<?> type;
-    private final List<Table.Column> columns;
-    private final PreparedStatement insert;
+    private final EncodedColumn[] columns;
+    private final Object[] values;
+    private final Batch batch;
     private final long attempt;
     private long rows;
-    private long bytes;
+    private long sentRows;
+    private boolean inDoubt;
 
-    StagingWriter(Session session, StagingTable staging, Attempt attempt) throws SQLException {
-        session.beginWriting(staging.name());
-        this.session = session;
+    private StagingWriter(Link link, JdbcUrl url, StagingTable staging, Attempt attempt, Layout layout) {
+        this.link = link;
+        this.url = url;
+        this.job = attempt.job();
         this.staging = staging;
-        this.type = staging.target().type();
-        this.columns = staging.target().columns(session);
-        this.insert = session.connection().prepareStatement(staging.insertStatement(columns));
+        this.type = staging.type();
+        this.columns = layout.columns().toArray(EncodedColumn[]::new);
+        this.values = new Object[columns.length];
+        this.batch = layout.batch();
         this.attempt = (long) attempt.task() << Integer.SIZE | attempt.number();
     }
 
-    @Override
-    public void write(Object key, R value) throws SQLException {
-        if (!type.javaClass().isInstance(value)) {
-            throw new IllegalPlan("A row must be " + type + ", and this one is "
-                    + (value == null ? "null" : "a " + value.getClass().getName()) + ".");
-        }
-        insert.setLong(1, attempt);
-        for (int i = 0; i < columns.size(); i++) {
-            try {
-                bind(i + 2, type.get(value, columns.get(i).field()));
-            } catch (BadValue e) {
-                throw new IllegalPlan(
-                        "A row cannot be written: "
-                                + e.in(columns.get(i).quoted()).getMessage() + ".",
-                        e);
+    static <R> StagingWriter<R> open(Database database, StagingTable staging, Attempt attempt) throws Exception {
+        Link link = new Link(database);
+        try {
+            Layout layout = link.call(session -> {
+                try (Server server = Server.on(session, database.url(), attempt.job(), staging.name())) {
+                    return layout(server, staging);
+                }
+            });
+            return new StagingWriter<>(link, database.url(), staging, attempt, layout);
+        } catch (Exception e) {
+            try (link) {
+                throw e;
             }
         }
-        insert.addBatch();
-        if (++rows % BATCH_ROWS == 0 || bytes > BATCH_BYTES) {
+    }
+
+    private static Layout layout(Server server, StagingTable staging) throws SQLException {
+        List<EncodedColumn> columns = new ArrayList<>();
+        for (StagingTable.Column column : staging.columns(server)) {
+            RowType.Field field = staging.type().fields().get(column.field());
+            columns.add(new EncodedColumn(column.field(), column.quoted(), server.encoder(column.type(), field.type())));
+        }
+        return new Layout(
+                columns,
+                server.newBatch(staging.name(), columns.stream().map(EncodedColumn::quoted).toList()));
+    }
+
+    @Override
+    public void write(Object key, R row) throws Exception {
+        if (!type.javaClass().isInstance(row)) {
+            throw new IllegalPlan("A row must be " + type + ", and this one is "
+                    + (row == null ? "null" : "a " + row.getClass().getName()) + ".");
+        }
+        for (int i = 0; i < columns.length; i++) {
+            try {
+                Object value = type.get(row, columns[i].field());
+                values[i] = value == null ? null : columns[i].encoder().apply(value);
+            } catch (BadValue e) {
+                throw new IllegalPlan(
+                        "A row cannot be written: " + e.in(columns[i].quoted()).getMessage() + ".", e);
+            }
+        }
+        batch.add(attempt, values);
+        rows++;
+        if (batch.isFull()) {
             flush();
         }
     }
 
-    /** Values go as text without a type, which PostgreSQL reads as the column's: so a String fits an enum or JSON. */
-    private void bind(int index, Object value) throws SQLException {
-        if (value == null) {
-            insert.setNull(index, Types.OTHER);
-        } else if (value instanceof byte[] array) {
-            insert.setBytes(index, array.clone());
-            bytes += array.length;
-        } else {
-            String text = ScalarType.format(value);
-            bytes += StoredValues.utf8(text).length; // refuses text that the driver would change
-            insert.setObject(index, text, Types.OTHER);
-        }
+    private void flush() throws Exception {
+        link.call(session -> {
+            try (Server server = Server.on(session, url, job, staging.name())) {
+                int arrived = inDoubt ? countArrived(server) : 0;
+                inDoubt = true;
+                batch.send(server, arrived);
+                return null;
+            }
+        });
+        inDoubt = false;
+        sentRows = rows;
+        batch.clear();
     }
 
-    private void flush() throws SQLException {
-        try {
-            insert.executeBatch();
-            bytes = 0;
-        } catch (SQLException e) {
-            throw Session.unlessLasting(e);
+    /** A commit may have held although its answer was lost. If it holds even later, the committer's count fails. */
+    private int countArrived(Server server) throws SQLException {
+        long found = server.number(
+                "SELECT count(*) FROM " + server.staging(staging.name()) + " WHERE rondo_attempt = " + attempt);
+        if (found < sentRows || found > rows) {
+            throw new SQLException("The database has lost staged rows in a crash.");
         }
+        return (int) (found - sentRows);
     }
 
     @Override
-    public String prepare() throws SQLException {
-        flush();
+    public String prepare() throws Exception {
+        if (rows > sentRows) {
+            flush();
+        }
         return new StagingTable.Receipt(staging.name(), attempt, rows).text();
     }
 
     @Override
     public void close() throws IOException {
-        session.close();
+        link.close();
     }
 }

@@ -1,49 +1,58 @@
 package io.rondo.jdbc;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.formats.row.RowType;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import javax.sql.XAConnection;
 
-/** A table of PostgreSQL as a sink. The tables of one URL, however it is spelt, share a committer. */
-record TableSink<R>(Database database, Table<R> table) implements JointSink<Object, R> {
+/** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
+record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode) implements JointSink<Object, R> {
+    TableSink {
+        if (database.dialect() == Dialect.OTHER) {
+            throw new IllegalPlan("Jdbc writes to PostgreSQL, MariaDB, MySQL and SQLite, not to " + database.url()
+                    + ". Write files, or a Sink of your own.");
+        }
+        List<Integer> key = StagingTable.fields(type, mode.key());
+        for (int field : StagingTable.fields(type, mode.added())) {
+            if (key.contains(field) || !Number.class.isAssignableFrom(type.classOf(field))) {
+                throw new IllegalPlan("The upsert into " + table + " cannot add to "
+                        + type.fields().get(field).component() + ". Name only numbers that are not part of the key.");
+            }
+        }
+    }
+
     @Override
     public String name() {
-        return table.name() + " of " + database.url();
+        return table + " of " + database.url();
     }
 
     @Override
     public Object group() {
-        return database.url().canonical();
+        return database.url().isPostgres()
+                ? database.url().canonical()
+                : database.url().withoutPassword();
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */
     private StagingTable staging(String job) {
         UUID digest = UUID.nameUUIDFromBytes((job + " " + name()).getBytes(StandardCharsets.UTF_8));
-        return new StagingTable("rondo_" + digest.toString().replace("-", ""), table);
+        return new StagingTable("rondo_" + digest.toString().replace("-", ""), table, type, mode);
     }
 
     @Override
     public SinkWriter<Object, R> open(Attempt attempt) throws Exception {
-        Session session = database.connect();
-        return session.handTo(() -> new StagingWriter<>(session, staging(attempt.job()), attempt));
+        return StagingWriter.open(database, staging(attempt.job()), attempt);
     }
 
     @Override
-    public Committer committer(List<? extends JointSink<?, ?>> sinks, String job, long call) throws Exception {
+    public Committer committer(List<? extends JointSink<?, ?>> sinks, String job, long call) {
         List<StagingTable> tables =
                 sinks.stream().map(sink -> ((TableSink<?>) sink).staging(job)).toList();
-        XAConnection connection = database.connectXa();
-        try {
-            return new XaCommitter(connection, tables, job, call);
-        } catch (SQLException | RuntimeException e) {
-            connection.close();
-            throw e;
-        }
+        return new TableCommitter(database, tables, job, call);
     }
 }

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public final class WriteMode {
-    private static final WriteMode APPEND = new WriteMode(null, List.of(), List.of(), false);
+    /** The condition of {@link #replaceAll}. */
+    static final String ALL_ROWS = "1 = 1";
 
-    /** The SQL of the condition under which old rows go, or null if all stay. */
+    private static final WriteMode APPEND = new WriteMode("", List.of(), List.of(), false);
+
+    /** The SQL of the condition under which old rows go, or empty if all stay. */
     private final String replaced;
 
     private final List<String> key;
@@ -35,7 +38,7 @@ public final class WriteMode {
 
     /** Deletes all rows and adds the job's. The table keeps its indexes, triggers and grants. */
     public static WriteMode replaceAll() {
-        return replaceWhere("1 = 1");
+        return replaceWhere(ALL_ROWS);
     }
 
     /**
@@ -57,11 +60,11 @@ public final class WriteMode {
      * Updates the rows whose key the table has, and adds the others. The job fails if two of its rows have one key, or
      * a key has a null.
      *
-     * @param key names a component of the record, as {@code more} do; their columns must be the table's primary key or
-     *     have a unique index
+     * @param key names a component of the record, as {@code more} do; their columns should be the table's primary key
+     *     or have a unique index
      */
     public static WriteMode upsert(String key, String... more) {
-        return new WriteMode(null, names(key, more), List.of(), false);
+        return new WriteMode("", names(key, more), List.of(), false);
     }
 
     /**
@@ -84,6 +87,22 @@ public final class WriteMode {
     /** The same mode, which creates the table from the record if there is none. An upsert's key is its primary key. */
     public WriteMode creatingTable() {
         return new WriteMode(replaced, key, added, true);
+    }
+
+    String replaced() {
+        return replaced;
+    }
+
+    List<String> key() {
+        return key;
+    }
+
+    List<String> added() {
+        return added;
+    }
+
+    boolean createsTable() {
+        return createsTable;
     }
 
     private static List<String> names(String first, String[] more) {

@@ -1,0 +1,20 @@
+package io.rondo.jdbc;
+
+import java.sql.SQLException;
+
+/** Rows that wait to be sent to a staging table. No transaction stays open between batches. */
+interface Batch {
+    /** @param values what {@link Server#encoder} has made, or nulls; the array may be used again */
+    void add(long attempt, Object[] values);
+
+    boolean isFull();
+
+    /**
+     * Commits the rows, all at once or in order.
+     *
+     * @param arrived how many of them an interrupted call has committed
+     */
+    void send(Server server, int arrived) throws SQLException;
+
+    void clear();
+}

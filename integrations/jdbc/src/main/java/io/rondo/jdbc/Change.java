@@ -1,0 +1,51 @@
+package io.rondo.jdbc;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A {@link WriteMode} in the terms of one table. It is stored with the marker before the decision, since a dead run may
+ * be finished by the next day's, whose condition names another day.
+ *
+ * @param replaced the condition under which old rows go; empty if all stay
+ * @param key the quoted columns of an upsert's key
+ * @param added the quoted columns to which an upsert adds
+ * @param definition the columns and constraints with which a missing table is created; empty if it is not
+ */
+record Change(String replaced, List<String> key, List<String> added, String definition) {
+    static final Change APPEND = new Change("", List.of(), List.of(), "");
+
+    /** Tells stored changes from the receipts beside them. */
+    static final String PREFIX = "change ";
+
+    static Change parse(String line) {
+        String[] words = line.substring(PREFIX.length()).split(" ", -1);
+        return new Change(decoded(words[0]), list(words[1]), list(words[2]), decoded(words[3]));
+    }
+
+    String line() {
+        return PREFIX + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition));
+    }
+
+    private static String word(List<String> texts) {
+        return texts.stream().map(Change::encoded).collect(Collectors.joining(","));
+    }
+
+    private static List<String> list(String word) {
+        return word.isEmpty()
+                ? List.of()
+                : Stream.of(word.split(",")).map(Change::decoded).toList();
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String decoded(String word) {
+        return URLDecoder.decode(word, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,90 @@
+package io.rondo.jdbc;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A marker in PostgreSQL's catalog: the comments on the columns of an empty view. They are as durable and transactional
+ * as rows, but logical replication does not send them. A row of a table that a subscriber lacks would stop it.
+ */
+final class CommentMarker extends Marker {
+    private static final long WEEK_SECONDS = 7 * 24 * 3600;
+    private static final String NOW = "extract(epoch FROM now())::bigint";
+
+    private final Server server;
+    private final String view;
+
+    CommentMarker(Server server, String id, String job) {
+        super(id, job);
+        this.server = server;
+        this.view = id + "_commit";
+    }
+
+    @Override
+    void createStore() {}
+
+    @Override
+    void lock() throws SQLException {
+        server.run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", hashtext('" + view + "'))");
+        if (get(Field.STATE) == null) {
+            server.run("CREATE OR REPLACE VIEW " + view
+                    + " AS SELECT 0 AS state, 0 AS latest_call, 0 AS receipts, 0 AS ended WHERE false");
+            server.run("COMMENT ON VIEW " + view + " IS " + PostgresServer.literal("marker of the job " + job));
+            setState(OPEN);
+        }
+    }
+
+    @Override
+    String get(Field field) throws SQLException {
+        List<String> values = server.session.texts(
+                "SELECT col_description(oid, ?) FROM pg_class WHERE relname = ? AND pg_table_is_visible(oid)",
+                field.ordinal() + 1,
+                view);
+        return values.isEmpty() ? null : values.get(0);
+    }
+
+    private String statement(Field field, String value) {
+        return "COMMENT ON COLUMN " + view + "." + field.name().toLowerCase(Locale.ROOT) + " IS "
+                + PostgresServer.literal(value);
+    }
+
+    @Override
+    void setState(String state) throws SQLException {
+        server.run(statementFor(state));
+    }
+
+    @Override
+    void setLatestCall(long call) throws SQLException {
+        server.run(statement(Field.LATEST_CALL, Long.toString(call)));
+    }
+
+    @Override
+    void setReceipts(List<String> lines) throws SQLException {
+        server.run(statement(Field.RECEIPTS, String.join("\n", lines)));
+    }
+
+    @Override
+    void end() throws SQLException {
+        setReceipts(List.of());
+        server.run(statement(Field.ENDED, Long.toString(server.number("SELECT " + NOW))));
+    }
+
+    @Override
+    void removeOld() throws SQLException {
+        List<List<String>> views = server.rows("SELECT oid::regclass, col_description(oid, "
+                + (Field.ENDED.ordinal() + 1) + "), " + NOW + " FROM pg_class WHERE relkind = 'v'"
+                + " AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND pg_table_is_visible(oid)"
+                + " AND pg_has_role(relowner, 'USAGE')");
+        for (List<String> old : views) {
+            if (old.get(1) != null && Long.parseLong(old.get(1)) < Long.parseLong(old.get(2)) - WEEK_SECONDS) {
+                server.run("DROP VIEW IF EXISTS " + old.get(0));
+            }
+        }
+    }
+
+    @Override
+    String statementFor(String state) {
+        return statement(Field.STATE, state);
+    }
+}

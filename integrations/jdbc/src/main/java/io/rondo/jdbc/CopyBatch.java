@@ -1,0 +1,109 @@
+package io.rondo.jdbc;
+
+import io.rondo.formats.file.ValueText;
+import io.rondo.plan.bytes.ByteOutput;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+
+/** Rows in the text format of PostgreSQL's COPY. */
+final class CopyBatch implements Batch {
+    private static final int FULL_BYTES = 2 << 20;
+    private static final int FIRST_BYTES = 1 << 12;
+
+    private final String statement;
+    private final ByteOutput text = new ByteOutput(FIRST_BYTES);
+
+    CopyBatch(String staging, List<String> columns) {
+        this.statement = "COPY " + staging + " (rondo_attempt, " + String.join(", ", columns) + ") FROM STDIN";
+    }
+
+    @Override
+    public void add(long attempt, Object[] values) {
+        ValueText.writeLong(attempt, text);
+        for (Object value : values) {
+            text.writeByte('\t');
+            if (value == null) {
+                text.writeByte('\\');
+                text.writeByte('N');
+            } else if (value instanceof Long number) {
+                ValueText.writeLong(number, text);
+            } else if (value instanceof Integer number) {
+                ValueText.writeLong(number, text);
+            } else if (value instanceof Double number) {
+                ValueText.writeDouble(number, text);
+            } else {
+                int start = text.position;
+                ValueText.write(value, text);
+                escapeFrom(start);
+            }
+        }
+        text.writeByte('\n');
+    }
+
+    private void escapeFrom(int start) {
+        int first = start;
+        while (first < text.position && escape(text.bytes[first]) == 0) {
+            first++;
+        }
+        if (first < text.position) {
+            byte[] rest = Arrays.copyOfRange(text.bytes, first, text.position);
+            text.position = first;
+            for (byte each : rest) {
+                if (escape(each) != 0) {
+                    text.writeByte('\\');
+                }
+                text.writeByte(escape(each) != 0 ? escape(each) : each);
+            }
+        }
+    }
+
+    /** What stands for a byte after a backslash, or 0 if it stands for itself. */
+    private static int escape(byte each) {
+        return switch (each) {
+            case '\\' -> '\\';
+            case '\t' -> 't';
+            case '\n' -> 'n';
+            case '\r' -> 'r';
+            default -> 0;
+        };
+    }
+
+    @Override
+    public boolean isFull() {
+        return text.position >= FULL_BYTES;
+    }
+
+    @Override
+    public void send(Server server, int arrived) throws SQLException {
+        if (arrived == 0) {
+            server.transaction(() -> copy(server));
+        }
+    }
+
+    /** JDBC has no COPY, and the driver's classes are the job's. */
+    private void copy(Server server) throws SQLException {
+        Connection connection = server.session.connection();
+        try {
+            Class<?> type = Class.forName(
+                    "org.postgresql.PGConnection", true, connection.getClass().getClassLoader());
+            Object copier = type.getMethod("getCopyAPI").invoke(connection.unwrap(type));
+            copier.getClass()
+                    .getMethod("copyIn", String.class, InputStream.class)
+                    .invoke(copier, statement, new ByteArrayInputStream(text.bytes, 0, text.position));
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof SQLException cause ? server.unlessLasting(cause) : new SQLException(e.getCause());
+        } catch (ReflectiveOperationException e) {
+            throw new SQLException("The job's driver has no COPY. Use PostgreSQL's own.", e);
+        }
+    }
+
+    @Override
+    public void clear() {
+        text.position = 0;
+    }
+}

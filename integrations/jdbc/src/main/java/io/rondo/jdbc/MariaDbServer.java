@@ -1,0 +1,263 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.ColumnType;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes to MariaDB or MySQL. A statement that creates or drops a table commits the transaction, and with that frees the
+ * marker. So calls exclude each other by a named lock, which lasts as long as their session.
+ */
+final class MariaDbServer extends Server {
+    private static final String NO_SUCH_TABLE = "42S02";
+    private static final int NO_SUCH_SESSION = 1094;
+    private static final int WAIT_SECONDS = 30;
+    private static final int POLL_MILLIS = 10;
+
+    /** A value is cut or missing, a trigger signals, a generated column is set, or the table cannot be changed. */
+    private static final Set<Integer> REFUSALS = Set.of(1265, 1364, 1366, 1644, 1906, 3105, 3819, 1288, 1471);
+
+    private static final Pattern ENGINE = Pattern.compile("(?m)^\\) ENGINE=(\\w+)");
+
+    /** Some servers demand a primary key of every table. */
+    private static final String OWN_COLUMNS = "rondo_row BIGINT AUTO_INCREMENT PRIMARY KEY, rondo_attempt BIGINT";
+
+    private final boolean isMariaDb;
+    private String lock;
+
+    /** Without these modes, values that do not fit would be cut, 0 would draw a new id, and '' might become null. */
+    MariaDbServer(Session session, JdbcUrl url, String job) throws SQLException {
+        super(session, url, job);
+        this.isMariaDb = session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        run("SET @rondo_sql_mode = @@sql_mode, sql_mode = CONCAT(REPLACE(@@sql_mode, 'EMPTY_STRING_IS_NULL', ''),"
+                + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION')");
+    }
+
+    @Override
+    boolean isRefusal(SQLException e) {
+        return REFUSALS.contains(e.getErrorCode());
+    }
+
+    /** At this level a statement locks the gaps that it has searched, so jobs on one table take turns. */
+    private void isolate() throws SQLException {
+        run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+    }
+
+    @Override
+    void begin() throws SQLException {
+        isolate();
+        run("START TRANSACTION");
+    }
+
+    @Override
+    boolean exists(String table) throws SQLException {
+        try {
+            run("SELECT 1 FROM " + table + " WHERE 1 = 0");
+            return true;
+        } catch (IllegalPlan e) {
+            if (e.getCause() instanceof SQLException cause && NO_SUCH_TABLE.equals(cause.getSQLState())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    Map<String, SqlType> columns(String table) throws SQLException {
+        Map<String, SqlType> columns = new LinkedHashMap<>();
+        for (List<String> row : rows("SHOW COLUMNS FROM " + table)) {
+            columns.put(row.get(0), SqlType.of(row.get(1).replaceAll(" */\\*.*\\*/$", ""), false));
+        }
+        return columns;
+    }
+
+    @Override
+    String declare(ColumnType type, int keyColumns) {
+        return MariaDbValues.declare(type, keyColumns, isMariaDb ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin");
+    }
+
+    @Override
+    void requireTransactional(String table) throws SQLException {
+        Matcher engine = ENGINE.matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
+        if (!engine.find()) {
+            throw new IllegalPlan(table + " is a view, or its engine is hidden, so it may not have transactions."
+                    + " Write to a table of InnoDB.");
+        }
+        if (!session.texts("SELECT transactions FROM information_schema.engines WHERE engine = ?", engine.group(1))
+                .contains("YES")) {
+            throw new IllegalPlan("The table " + table + " has the engine " + engine.group(1) + ", which cannot undo"
+                    + " half a load. Run ALTER TABLE " + table + " ENGINE = InnoDB.");
+        }
+    }
+
+    @Override
+    void createStaging(String staging, String declarations) throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS + ", " + declarations + ") ENGINE = InnoDB");
+    }
+
+    /** The outer join lets all columns be null. */
+    @Override
+    void createStaging(String staging, String table, List<String> columns) throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS + ") ENGINE = InnoDB SELECT "
+                + Load.each(columns, column -> "rondo_old." + column, ", ") + " FROM (SELECT 1) AS rondo_new LEFT JOIN "
+                + table + " AS rondo_old ON 1 = 0 LIMIT 0");
+    }
+
+    @Override
+    void dropStaging(String staging) throws SQLException {
+        run("DROP TABLE IF EXISTS " + staging);
+    }
+
+    @Override
+    UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
+        return MariaDbValues.encoder(column, component);
+    }
+
+    @Override
+    Batch newBatch(String staging, List<String> columns) {
+        return new InsertBatch(staging, columns);
+    }
+
+    @Override
+    void createMarkerTable() throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS rondo_commits (id VARCHAR(64) PRIMARY KEY, job TEXT NOT NULL,"
+                + " state VARCHAR(16) NOT NULL, latest_call BIGINT NOT NULL, receipts LONGTEXT, ended DATETIME)"
+                + " ENGINE = InnoDB");
+    }
+
+    @Override
+    void takeOver(Marker marker, long call) throws SQLException {
+        marker.createStore();
+        String holder = holder(marker.id);
+        marker.requireNoLaterCall(call);
+        endSession(holder);
+        if (!rows("SELECT GET_LOCK('" + marker.id + "', " + WAIT_SECONDS + ")").get(0).contains("1")) {
+            throw new SQLException("Another call still holds the commit of " + job + ".");
+        }
+        lock = marker.id;
+        marker.requireNoLaterCall(call);
+        if (canPrepare()) {
+            for (Branch branch : prepared(marker.id)) {
+                run("XA ROLLBACK " + xid(branch));
+            }
+        }
+        transaction(() -> marker.claim(call));
+    }
+
+    private String holder(String marker) throws SQLException {
+        return rows("SELECT IS_USED_LOCK('" + marker + "')").get(0).get(0);
+    }
+
+    /** Waits for its end, since only then does a session let go of the transaction that it has prepared. */
+    private void endSession(String id) throws SQLException {
+        if (id == null) {
+            return;
+        }
+        try {
+            run("KILL " + id);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != NO_SUCH_SESSION) {
+                throw e;
+            }
+        }
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+        while (number("SELECT count(*) FROM information_schema.processlist WHERE id = " + id) > 0) {
+            if (System.nanoTime() - end > 0) {
+                throw new SQLException("The session " + id + " of an earlier call is still rolling back.");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        }
+    }
+
+    /** The table cannot be created within the loading transaction, so this is the last moment. */
+    @Override
+    void afterChecks(Load load) throws SQLException {
+        if (!load.change().definition().isEmpty() && !exists(load.table())) {
+            run("CREATE TABLE IF NOT EXISTS " + load.table() + " (" + load.change().definition() + ") ENGINE = InnoDB");
+        }
+    }
+
+    @Override
+    void enter(Load load) {}
+
+    /** The staged rows have no index on the key, so they must lead the join. */
+    @Override
+    List<String> upsert(Load load, String source) {
+        String assignments = load.assignments("rondo_old.", true);
+        return assignments.isEmpty()
+                ? List.of(load.insertMissing(source))
+                : List.of(
+                        "UPDATE " + source + " STRAIGHT_JOIN " + load.table() + " AS rondo_old ON " + load.sameKey()
+                                + " SET " + assignments,
+                        load.insertMissing(source));
+    }
+
+    /**
+     * MySQL lists prepared transactions only to administrators. MariaDB before 10.5 rolls them back with their session,
+     * and Galera has none.
+     */
+    @Override
+    boolean canPrepare() throws SQLException {
+        DatabaseMetaData about = session.connection().getMetaData();
+        return about.getDatabaseProductName().equals("MariaDB")
+                && about.getDatabaseMajorVersion() * 100 + about.getDatabaseMinorVersion() >= 1005
+                && !rows("SHOW VARIABLES LIKE 'wsrep_on'").contains(List.of("wsrep_on", "ON"));
+    }
+
+    @Override
+    boolean prepare(Branch branch, Work work) throws SQLException {
+        isolate();
+        run("XA START " + xid(branch));
+        try {
+            work.run();
+            run("XA END " + xid(branch));
+        } catch (SQLException | RuntimeException e) {
+            quietly("XA END " + xid(branch));
+            quietly("XA ROLLBACK " + xid(branch));
+            throw e;
+        }
+        lock = null; // it stays, and shows the next call which session has the transaction
+        run("XA PREPARE " + xid(branch));
+        return true;
+    }
+
+    @Override
+    void commit(Branch branch) throws SQLException {
+        String holder = holder(branch.marker());
+        if (prepared(branch.marker()).contains(branch)) {
+            endSession(holder);
+            run("XA COMMIT " + xid(branch));
+        }
+    }
+
+    private List<Branch> prepared(String marker) throws SQLException {
+        return rows("XA RECOVER").stream()
+                .filter(row -> row.get(0).equals(Integer.toString(Branch.FORMAT))
+                        && row.get(3).startsWith(marker))
+                .map(row -> new Branch(marker, HexFormat.fromHexDigitsToLong(row.get(3).substring(marker.length()))))
+                .toList();
+    }
+
+    private static String xid(Branch branch) {
+        return "'" + branch.marker() + "', '" + HexFormat.of().toHexDigits(branch.call()) + "', " + Branch.FORMAT;
+    }
+
+    @Override
+    public void close() {
+        if (lock != null) {
+            quietly("DO RELEASE_LOCK('" + lock + "')");
+        }
+        quietly("SET sql_mode = @rondo_sql_mode, @rondo_sql_mode = NULL");
+    }
+}

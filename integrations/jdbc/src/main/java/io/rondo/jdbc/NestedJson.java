@@ -1,0 +1,54 @@
+package io.rondo.jdbc;
+
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/** The JSON of a list, a map or a record, as a file of JSON would have it. */
+final class NestedJson {
+    private NestedJson() {}
+
+    static String of(ColumnType type, Object value) {
+        if (value == null) {
+            return "null";
+        } else if (type instanceof ListType list) {
+            StringJoiner array = new StringJoiner(",", "[", "]");
+            list.elements(value).forEach(element -> array.add(of(list.element(), element)));
+            return array.toString();
+        } else if (type instanceof ScalarType) {
+            boolean literal =
+                    value instanceof Boolean || (value instanceof Number && !ExactValues.isInfiniteOrNaN(value));
+            return literal ? ScalarType.format(value) : quoted(value);
+        }
+        StringJoiner object = new StringJoiner(",", "{", "}");
+        if (type instanceof MapType map) {
+            for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+                object.add(quoted(MapType.keyOf(entry)) + ":" + of(map.value(), entry.getValue()));
+            }
+        } else if (type instanceof RowType<?> row) {
+            for (int i = 0; i < row.fields().size(); i++) {
+                RowType.Field field = row.fields().get(i);
+                object.add(quoted(field.name()) + ":" + of(field.type(), row.get(value, i)));
+            }
+        }
+        return object.toString();
+    }
+
+    private static String quoted(Object value) {
+        String text = ExactValues.text(ScalarType.format(value));
+        StringBuilder json = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (each < ' ') {
+                json.append("\\u%04x".formatted((int) each));
+            } else {
+                json.append(each == '"' || each == '\\' ? "\\" : "").append(each);
+            }
+        }
+        return json.append('"').toString();
+    }
+}

@@ -1,0 +1,347 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.ColumnType;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes to PostgreSQL. Settings and locks last for one transaction, so a pooler may give each to another connection.
+ *
+ * <p>A publication of all tables, or of the schema, would send the job's own tables to subscribers that lack them,
+ * which then stop. There the marker is a {@link CommentMarker}, and staging tables are unlogged. A crash empties those,
+ * so rows that must wait for the decision are first copied to a materialized view, which is logged but never published.
+ */
+final class PostgresServer extends Server {
+    private static final String LOCK_TIMEOUT_STATE = "55P03";
+    private static final int TAKEOVER_TRIES = 10;
+
+    /** The transaction has used NOTIFY or a temporary table, or too many are prepared. */
+    private static final Set<String> UNPREPARABLE_STATES = Set.of("0A000", "53200");
+
+    /** Follows domains and arrays down to the type that reads the values. */
+    private static final String COLUMNS = """
+            WITH RECURSIVE c AS (
+              SELECT attnum, attname, atttypid AS id, atttypmod AS mod, false AS list, 0 AS depth FROM pg_attribute
+              WHERE attrelid = CAST(CAST(? AS text) AS regclass) AND attnum > 0 AND NOT attisdropped
+              UNION ALL
+              SELECT attnum, attname, CASE typtype WHEN 'd' THEN typbasetype ELSE typelem END,
+                CASE typtype WHEN 'd' THEN typtypmod ELSE mod END, list OR typtype <> 'd', depth + 1
+              FROM c JOIN pg_type ON pg_type.oid = id WHERE typtype = 'd' OR typcategory = 'A')
+            SELECT DISTINCT ON (attnum) attname, format_type(id, mod), list FROM c ORDER BY attnum, depth DESC""";
+
+    private final String name;
+
+    PostgresServer(Session session, JdbcUrl url, String job, String name) {
+        super(session, url, job);
+        this.name = name;
+    }
+
+    /** The names of a job's committers sort as their calls. */
+    static String sessionName(String marker, long call) {
+        return marker + " " + HexFormat.of().toHexDigits(call);
+    }
+
+    static String literal(String text) {
+        return (text.contains("\\") ? "E'" : "'") + text.replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+
+    boolean holds(String condition) throws SQLException {
+        return number("SELECT CASE WHEN " + condition + " THEN 1 ELSE 0 END") == 1;
+    }
+
+    /** Such as a change to a published table that has no replica identity, or an index entry that is too long. */
+    @Override
+    boolean isRefusal(SQLException e) {
+        return "55000".equals(e.getSQLState()) || "54000".equals(e.getSQLState());
+    }
+
+    /** The name lets a later call end the transaction. Its commit is durable whatever the server's default is. */
+    @Override
+    void begin() throws SQLException {
+        run("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL TimeZone = 'UTC'; SET LOCAL application_name = "
+                + literal(name) + "; SELECT set_config('synchronous_commit', 'on', true)"
+                + " WHERE current_setting('synchronous_commit') = 'off'");
+    }
+
+    @Override
+    void checkDeferred() throws SQLException {
+        run("SET CONSTRAINTS ALL IMMEDIATE");
+    }
+
+    @Override
+    boolean exists(String table) throws SQLException {
+        return holds("to_regclass(" + literal(table) + ") IS NOT NULL");
+    }
+
+    @Override
+    Map<String, SqlType> columns(String table) throws SQLException {
+        Map<String, SqlType> columns = new LinkedHashMap<>();
+        session.query(row -> columns.put(row.getString(1), SqlType.of(row.getString(2), row.getBoolean(3))), COLUMNS, table);
+        return columns;
+    }
+
+    @Override
+    String declare(ColumnType type, int keyColumns) {
+        return PostgresValues.declare(type);
+    }
+
+    @Override
+    void requireCreatable(String table, String definition) throws SQLException {
+        run("SAVEPOINT trial");
+        create(table, definition);
+        boolean published = holds("EXISTS (SELECT FROM pg_publication_tables"
+                + " WHERE to_regclass(format('%I.%I', schemaname, tablename)) = to_regclass(" + literal(table) + "))");
+        run("ROLLBACK TO trial");
+        if (published) {
+            throw new IllegalPlan("A publication would include the new table " + table + ", and subscribers that lack it"
+                    + " would stop. Run this on each subscriber and then here: CREATE TABLE " + table + " (" + definition
+                    + "). Then refresh the subscriptions.");
+        }
+    }
+
+    /** The lock is needed, since two sessions may both find that the table does not exist. */
+    private void create(String table, String definition) throws SQLException {
+        run("SELECT pg_advisory_xact_lock(hashtext(" + literal(table) + "))");
+        run("CREATE TABLE IF NOT EXISTS " + table + " (" + definition + ")");
+    }
+
+    private boolean publishesNewTables() throws SQLException {
+        return holds("EXISTS (SELECT FROM pg_publication WHERE puballtables)")
+                || (exists("pg_catalog.pg_publication_namespace") // since version 15
+                        && holds("EXISTS (SELECT FROM pg_publication_namespace JOIN pg_namespace n ON n.oid = pnnspid"
+                                + " WHERE nspname = current_schema())"));
+    }
+
+    private String createStagingTable(String staging) throws SQLException {
+        return "CREATE " + (publishesNewTables() ? "UNLOGGED " : "") + "TABLE IF NOT EXISTS " + staging;
+    }
+
+    @Override
+    void createStaging(String staging, String declarations) throws SQLException {
+        run(createStagingTable(staging) + " (rondo_attempt bigint, " + declarations
+                + ") WITH (autovacuum_enabled = false)");
+    }
+
+    @Override
+    void createStaging(String staging, String table, List<String> columns) throws SQLException {
+        run(createStagingTable(staging) + " WITH (autovacuum_enabled = false) AS SELECT 0::bigint AS rondo_attempt, "
+                + String.join(", ", columns) + " FROM " + table + " WITH NO DATA");
+    }
+
+    private static String kept(String staging) {
+        return staging + "_kept";
+    }
+
+    @Override
+    String stagedRows(String staging) throws SQLException {
+        return exists(kept(staging)) ? kept(staging) : staging;
+    }
+
+    @Override
+    void makeDurable(Load load) throws SQLException {
+        String staging = load.stagingName();
+        if (holds("(SELECT relpersistence = 'u' FROM pg_class WHERE oid = '" + staging + "'::regclass)")) {
+            run("CREATE MATERIALIZED VIEW " + kept(staging) + " AS SELECT * FROM " + staging);
+            run("ANALYZE " + kept(staging));
+            load.requireAllRows();
+        }
+    }
+
+    @Override
+    void dropStaging(String staging) throws SQLException {
+        endSessions(staging, staging); // a stopped writer would keep the table from being dropped
+        transaction(() -> {
+            run("DROP MATERIALIZED VIEW IF EXISTS " + kept(staging));
+            run("DROP TABLE IF EXISTS " + staging);
+        });
+    }
+
+    @Override
+    UnaryOperator<Object> encoder(SqlType column, ColumnType component) throws SQLException {
+        return PostgresValues.encoder(column, component, this);
+    }
+
+    @Override
+    Batch newBatch(String staging, List<String> columns) {
+        return new CopyBatch(staging, columns);
+    }
+
+    /** A job keeps the marker that it has, even if publications change. */
+    @Override
+    Marker marker(String id) throws SQLException {
+        Marker comments = new CommentMarker(this, id, job);
+        Marker row = super.marker(id);
+        boolean inCatalog = comments.get(Marker.Field.STATE) != null
+                || (publishesNewTables() && row.get(Marker.Field.STATE) == null);
+        return inCatalog ? comments : row;
+    }
+
+    @Override
+    void createMarkerTable() throws SQLException {
+        transaction(() -> create(
+                TableMarker.TABLE,
+                "id text PRIMARY KEY, job text NOT NULL, state text NOT NULL, latest_call bigint NOT NULL,"
+                        + " receipts text[], ended timestamptz"));
+    }
+
+    /**
+     * An earlier call may still hold the marker: in the session of a stopped process, or in a transaction that it
+     * prepares just now.
+     */
+    @Override
+    void takeOver(Marker marker, long call) throws SQLException {
+        marker.createStore();
+        for (int tries = 1; ; tries++) {
+            marker.requireNoLaterCall(call);
+            endSessions(sessionName(marker.id, 0), sessionName(marker.id, call));
+            for (Branch branch : prepared(marker.id)) {
+                if (branch.call() <= call) {
+                    finish("ROLLBACK", branch);
+                }
+            }
+            try {
+                transaction(() -> {
+                    run("SET LOCAL lock_timeout = '1s'");
+                    marker.claim(call);
+                });
+                return;
+            } catch (SQLException e) {
+                if (!LOCK_TIMEOUT_STATE.equals(e.getSQLState()) || tries == TAKEOVER_TRIES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void endSessions(String firstName, String lastName) throws SQLException {
+        session.execute(
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+                        + " WHERE usename = session_user AND application_name COLLATE \"C\" BETWEEN ? AND ?",
+                firstName,
+                lastName);
+    }
+
+    /** Each committer leaves a comment on its first staging table, since comments are seen from all schemas. */
+    @Override
+    boolean hasOtherCommitter(Marker marker) throws SQLException {
+        String comment = literal("rows of the job " + URLEncoder.encode(job, StandardCharsets.UTF_8));
+        run("SELECT pg_advisory_xact_lock(hashtext(" + comment + "))");
+        run("COMMENT ON TABLE " + marker.id + " IS " + comment);
+        return number("SELECT count(*) FROM pg_description WHERE description = " + comment) > 1;
+    }
+
+    /** An earlier call may have kept the rows of other attempts. A join needs statistics, or may take for ever. */
+    @Override
+    void beforeChecks(Load load) throws SQLException {
+        run("DROP MATERIALIZED VIEW IF EXISTS " + kept(load.stagingName()));
+        if (!load.change().key().isEmpty()) {
+            run("ANALYZE " + load.stagingName());
+        }
+    }
+
+    /** Two jobs that replace rows at once would not see each other's new ones, and both would stay. */
+    @Override
+    void enter(Load load) throws SQLException {
+        if (!load.change().definition().isEmpty() && !exists(load.table())) {
+            create(load.table(), load.change().definition());
+        }
+        if (!load.appends()) {
+            run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", " + literal(load.table()) + "::regclass::oid::int)");
+        }
+    }
+
+    @Override
+    boolean provesAccepted(List<Load> loads) throws SQLException {
+        return new AppendProof(this).holdsFor(loads);
+    }
+
+    /**
+     * One statement has one snapshot, so a row that another session adds meanwhile cannot slip between its halves. The
+     * count makes the update run first.
+     */
+    @Override
+    List<String> upsert(Load load, String source) {
+        String assignments = load.assignments("", true);
+        return List.of(
+                assignments.isEmpty()
+                        ? load.insertMissing(source)
+                        : "WITH rondo_updated AS (UPDATE " + load.table() + " AS rondo_old SET " + assignments + " FROM "
+                                + source + " WHERE " + load.sameKey() + " RETURNING 1) " + load.insertMissing(source)
+                                + " AND (SELECT count(*) FROM rondo_updated) >= 0");
+    }
+
+    @Override
+    boolean canPrepare() throws SQLException {
+        return holds("current_setting('max_prepared_transactions') <> '0'");
+    }
+
+    @Override
+    boolean prepare(Branch branch, Work work) throws SQLException {
+        begin();
+        orRollBack(() -> {
+            work.run();
+            checkDeferred();
+        });
+        try {
+            run("PREPARE TRANSACTION '" + gid(branch) + "'");
+            return true;
+        } catch (SQLException | IllegalPlan e) {
+            Throwable cause = e instanceof IllegalPlan ? e.getCause() : e;
+            if (cause instanceof SQLException failure
+                    && UNPREPARABLE_STATES.contains(String.valueOf(failure.getSQLState()))) {
+                quietly("ROLLBACK");
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    void commit(Branch branch) throws SQLException {
+        if (prepared(branch.marker()).contains(branch)) {
+            finish("COMMIT", branch);
+        }
+    }
+
+    /** Another call may be doing the same. */
+    private void finish(String verb, Branch branch) throws SQLException {
+        try {
+            run(verb + " PREPARED '" + gid(branch) + "'");
+        } catch (IllegalPlan e) {
+            if (prepared(branch.marker()).contains(branch)) {
+                throw new SQLException(e.getMessage(), e);
+            }
+        }
+    }
+
+    private List<Branch> prepared(String marker) throws SQLException {
+        String prefix = gidPrefix(marker);
+        return session
+                .texts("SELECT gid FROM pg_prepared_xacts WHERE database = current_database()")
+                .stream()
+                .filter(gid -> gid.startsWith(prefix))
+                .map(gid -> Base64.getDecoder().decode(gid.substring(prefix.length())))
+                .map(call -> new Branch(marker, ByteBuffer.wrap(call).getLong()))
+                .toList();
+    }
+
+    /** As the driver spells the id of an XA transaction. */
+    private static String gid(Branch branch) {
+        byte[] call = ByteBuffer.allocate(Long.BYTES).putLong(branch.call()).array();
+        return gidPrefix(branch.marker()) + Base64.getEncoder().encodeToString(call);
+    }
+
+    private static String gidPrefix(String marker) {
+        return Branch.FORMAT + "_" + Base64.getEncoder().encodeToString(marker.getBytes(StandardCharsets.UTF_8)) + "_";
+    }
+}

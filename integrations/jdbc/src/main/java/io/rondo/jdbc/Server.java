@@ -1,0 +1,242 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.ColumnType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * A session in which a job writes, with the SQL in which databases differ. Closing it puts back what it has set, and
+ * leaves the session open.
+ */
+abstract sealed class Server implements AutoCloseable permits PostgresServer, MariaDbServer, SqliteServer {
+    interface Work {
+        void run() throws SQLException;
+    }
+
+    final Session session;
+    final String job;
+    private final JdbcUrl url;
+
+    Server(Session session, JdbcUrl url, String job) {
+        this.session = session;
+        this.url = url;
+        this.job = job;
+    }
+
+    /** @param name tells a later call whose session this is */
+    static Server on(Session session, JdbcUrl url, String job, String name) throws SQLException {
+        return switch (session.dialect()) {
+            case POSTGRES -> new PostgresServer(session, url, job, name);
+            case MARIADB -> new MariaDbServer(session, url, job);
+            case SQLITE -> new SqliteServer(session, url, job);
+            case OTHER -> throw new IllegalArgumentException(url + " cannot be written");
+        };
+    }
+
+    /** Runs SQL that may hold a user's text, whose question marks and braces mean nothing to the driver here. */
+    long run(String sql) throws SQLException {
+        try (Statement statement = session.connection().createStatement()) {
+            statement.setEscapeProcessing(false);
+            return statement.execute(sql) ? 0 : statement.getLargeUpdateCount();
+        } catch (SQLException e) {
+            throw unlessLasting(e);
+        }
+    }
+
+    /** The same for a query, whose values come as text. */
+    List<List<String>> rows(String sql) throws SQLException {
+        try (Statement statement = session.connection().createStatement()) {
+            statement.setEscapeProcessing(false);
+            List<List<String>> rows = new ArrayList<>();
+            for (ResultSet result = statement.executeQuery(sql); result.next(); ) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.add(result.getString(i));
+                }
+                rows.add(row);
+            }
+            return rows;
+        } catch (SQLException e) {
+            throw unlessLasting(e);
+        }
+    }
+
+    long number(String sql) throws SQLException {
+        return Long.parseLong(rows(sql).get(0).get(0));
+    }
+
+    /** As {@link Session#unlessLasting}, also for the errors of writing whose state does not tell. */
+    SQLException unlessLasting(SQLException e) {
+        if (isRefusal(e)) {
+            throw new IllegalPlan(e.getMessage(), e);
+        }
+        return Session.unlessLasting(e);
+    }
+
+    abstract boolean isRefusal(SQLException e);
+
+    String quoted(String name) {
+        return url.quoted(name);
+    }
+
+    abstract void begin() throws SQLException;
+
+    void transaction(Work work) throws SQLException {
+        begin();
+        orRollBack(() -> {
+            work.run();
+            run("COMMIT");
+        });
+    }
+
+    /** Does the work, checks what a commit would, and undoes it all. */
+    void rehearse(Work work) throws SQLException {
+        begin();
+        orRollBack(() -> {
+            work.run();
+            checkDeferred();
+            run("ROLLBACK");
+        });
+    }
+
+    void checkDeferred() throws SQLException {}
+
+    void orRollBack(Work work) throws SQLException {
+        try {
+            work.run();
+        } catch (SQLException | RuntimeException e) {
+            quietly("ROLLBACK");
+            throw e;
+        }
+    }
+
+    /** For tidying up, which the server does itself when a broken session ends. */
+    void quietly(String sql) {
+        try (Statement statement = session.connection().createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException broken) {
+            // The failure that led here is the one to report.
+        }
+    }
+
+    // Tables
+
+    abstract boolean exists(String table) throws SQLException;
+
+    /** In their order, by their bare names. */
+    abstract Map<String, SqlType> columns(String table) throws SQLException;
+
+    /** The type of a created column. {@code keyColumns} counts those of the primary key, or is 0 outside it. */
+    abstract String declare(ColumnType type, int keyColumns);
+
+    void requireTransactional(String table) throws SQLException {}
+
+    void requireCreatable(String table, String definition) throws SQLException {}
+
+    // Staging
+
+    /** The SQL that names a staging table. */
+    String staging(String name) throws SQLException {
+        return name;
+    }
+
+    /** The SQL that names the place from which its rows are published. */
+    String stagedRows(String name) throws SQLException {
+        return staging(name);
+    }
+
+    Map<String, SqlType> stagedColumns(String name) throws SQLException {
+        Map<String, SqlType> columns = columns(staging(name));
+        columns.keySet().removeAll(List.of("rondo_attempt", "rondo_row"));
+        return columns;
+    }
+
+    /** Creates a staging table with the declared columns, unless it exists. */
+    abstract void createStaging(String name, String declarations) throws SQLException;
+
+    /** Creates a staging table with some columns of a table, unless it exists. */
+    abstract void createStaging(String name, String table, List<String> columns) throws SQLException;
+
+    abstract void dropStaging(String name) throws SQLException;
+
+    /** Turns a value that is not null into what {@link #newBatch} takes for the column, or throws a BadValue. */
+    abstract UnaryOperator<Object> encoder(SqlType column, ColumnType component) throws SQLException;
+
+    abstract Batch newBatch(String staging, List<String> columns);
+
+    // The marker
+
+    Marker marker(String id) throws SQLException {
+        return new TableMarker(this, id, job);
+    }
+
+    abstract void createMarkerTable() throws SQLException;
+
+    /** Makes this call the latest. Ends the sessions and the prepared transactions of earlier ones. */
+    abstract void takeOver(Marker marker, long call) throws SQLException;
+
+    /**
+     * Only the database knows that two URLs lead to it. Their two transactions would not see each other's rows, and
+     * could wait for each other's locks.
+     */
+    boolean hasOtherCommitter(Marker marker) throws SQLException {
+        return !session.texts("SELECT id FROM rondo_commits WHERE job = ? AND id <> ?", job, marker.id)
+                .isEmpty();
+    }
+
+    // Loading
+
+    /** Runs before the checks, in a transaction that is committed. */
+    void beforeChecks(Load load) throws SQLException {}
+
+    /** The rows as an item of FROM, in which they compare as in their target. */
+    String comparable(Load load) throws SQLException {
+        return load.source();
+    }
+
+    /** Runs after the checks, outside a transaction. */
+    void afterChecks(Load load) throws SQLException {}
+
+    /** Begins the loading transaction's work on a table: creates it if asked, and excludes other jobs if need be. */
+    abstract void enter(Load load) throws SQLException;
+
+    /** Whether all rows are sure to be accepted, which is known without writing them. */
+    boolean provesAccepted(List<Load> loads) throws SQLException {
+        return false;
+    }
+
+    abstract List<String> upsert(Load load, String source);
+
+    void runUpsert(Load load) throws SQLException {
+        for (String statement : upsert(load, load.source())) {
+            run(statement);
+        }
+    }
+
+    /** Sees to it that the rows outlive a crash of the server. */
+    void makeDurable(Load load) throws SQLException {}
+
+    // Prepared transactions
+
+    boolean canPrepare() throws SQLException {
+        return false;
+    }
+
+    /** Returns false if this work cannot be prepared; it has then been {@linkplain #rehearse rehearsed}. */
+    boolean prepare(Branch branch, Work work) throws SQLException {
+        rehearse(work);
+        return false;
+    }
+
+    /** Commits a prepared transaction, if it is still there. */
+    void commit(Branch branch) throws SQLException {}
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,256 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes to SQLite. A file has one writer at a time, who may have to wait for all readers. So the staging tables are in
+ * a file of their own beside the database, and tasks can read the one while they fill the other.
+ */
+final class SqliteServer extends Server {
+    private static final String STAGING = "rondo_staging";
+    private static final int BUSY_MILLIS = 30_000;
+
+    /** The codes of bad SQL, a read-only file, a value that is too long, a constraint, and a wrong type. */
+    private static final Set<Integer> REFUSALS = Set.of(1, 8, 18, 19, 20);
+
+    private final Path file;
+    private final Path stagingFile;
+    private boolean attached;
+    private long brokenReferences = -1;
+
+    SqliteServer(Session session, JdbcUrl url, String job) throws SQLException {
+        super(session, url, job);
+        run("PRAGMA busy_timeout = " + Math.max(BUSY_MILLIS, number("PRAGMA busy_timeout")));
+        String path = rows("PRAGMA database_list").get(0).get(2);
+        if (path == null || path.isEmpty()) {
+            throw new IllegalPlan("A database in memory ends with its connection. Name a file: jdbc:sqlite:shop.db.");
+        }
+        this.file = Path.of(path);
+        this.stagingFile = Path.of(path + "-rondo-" + UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    boolean isRefusal(SQLException e) {
+        return REFUSALS.contains(e.getErrorCode());
+    }
+
+    /** A transaction that has read cannot wait for its turn to write, so it takes its turn first. */
+    @Override
+    void begin() throws SQLException {
+        run("BEGIN IMMEDIATE");
+    }
+
+    /** Only a commit checks deferred keys. The database may have broken references from before. */
+    @Override
+    void checkDeferred() throws SQLException {
+        if (brokenReferences >= 0 && countBrokenReferences() > brokenReferences) {
+            throw new IllegalPlan("The job's rows break a deferred foreign key.");
+        }
+    }
+
+    private long countBrokenReferences() throws SQLException {
+        return number("SELECT count(*) FROM pragma_foreign_key_check");
+    }
+
+    @Override
+    void rehearse(Work work) throws SQLException {
+        boolean defers = number("PRAGMA foreign_keys") == 1
+                && number("SELECT count(*) FROM sqlite_master WHERE type = 'table' AND sql LIKE '%DEFERRED%'") > 0;
+        super.rehearse(() -> {
+            brokenReferences = defers ? countBrokenReferences() : -1;
+            work.run();
+        });
+    }
+
+    @Override
+    boolean exists(String table) throws SQLException {
+        try {
+            run("SELECT 1 FROM " + table + " WHERE 0");
+            return true;
+        } catch (IllegalPlan e) {
+            if (e.getMessage().contains("no such table")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** A table that is made from a query shows the affinities of its columns, which are all that SQLite knows. */
+    @Override
+    Map<String, SqlType> columns(String table) throws SQLException {
+        run("CREATE TEMP TABLE rondo_shape AS SELECT * FROM " + table + " WHERE 0");
+        Map<String, SqlType> columns = new LinkedHashMap<>();
+        for (List<String> row : rows("PRAGMA temp.table_info(rondo_shape)")) {
+            columns.put(row.get(1), SqlType.of(row.get(2), false));
+        }
+        run("DROP TABLE temp.rondo_shape");
+        return columns;
+    }
+
+    @Override
+    String declare(ColumnType type, int keyColumns) {
+        return SqliteValues.declare(type);
+    }
+
+    @Override
+    String staging(String name) throws SQLException {
+        if (!attached) {
+            if (!Files.exists(stagingFile)) {
+                throw new IllegalPlan("The staging file " + stagingFile + " is missing. The job has ended, or its tasks"
+                        + " do not all see one database: give an absolute path, on a disk that all workers share.");
+            }
+            session.execute("ATTACH ? AS " + STAGING, stagingFile.toString());
+            attached = true;
+        }
+        return STAGING + "." + name;
+    }
+
+    /** Those who may not read the database may not read its next rows either. */
+    private String createStagingTable(String name) throws SQLException {
+        try {
+            if (stagingFile.toFile().createNewFile()
+                    && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
+                Files.setPosixFilePermissions(stagingFile, Files.getPosixFilePermissions(file));
+            }
+        } catch (IOException e) {
+            throw new SQLException("The staging file " + stagingFile + " cannot be created: " + e.getMessage(), e);
+        }
+        return "CREATE TABLE IF NOT EXISTS " + staging(name);
+    }
+
+    @Override
+    void createStaging(String name, String declarations) throws SQLException {
+        run(createStagingTable(name) + " (rondo_attempt INTEGER, " + declarations + ")");
+    }
+
+    @Override
+    void createStaging(String name, String table, List<String> columns) throws SQLException {
+        run(createStagingTable(name) + " AS SELECT 0 AS rondo_attempt, " + String.join(", ", columns) + " FROM " + table
+                + " WHERE 0");
+    }
+
+    @Override
+    void dropStaging(String name) throws SQLException {
+        try {
+            Files.deleteIfExists(Path.of(stagingFile + "-journal"));
+            Files.deleteIfExists(stagingFile);
+        } catch (IOException e) {
+            throw new SQLException("The staging file " + stagingFile + " cannot be removed: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
+        return SqliteValues.encoder(column, component);
+    }
+
+    @Override
+    Batch newBatch(String staging, List<String> columns) {
+        return new InsertBatch(staging, columns);
+    }
+
+    @Override
+    void createMarkerTable() throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS rondo_commits (id TEXT PRIMARY KEY, job TEXT NOT NULL, state TEXT NOT NULL,"
+                + " latest_call INTEGER NOT NULL, receipts TEXT, ended TEXT)");
+    }
+
+    /** No session can end another, so this waits for an earlier call's transaction, or for the end of its process. */
+    @Override
+    void takeOver(Marker marker, long call) throws SQLException {
+        marker.createStore();
+        transaction(() -> marker.claim(call));
+    }
+
+    /** Staging tables lack collations, and a compound query has those of its first part. */
+    @Override
+    String comparable(Load load) throws SQLException {
+        return exists(load.table())
+                ? "(SELECT " + load.columnList() + " FROM " + load.table() + " WHERE 0 UNION ALL " + load.select()
+                        + " LIMIT -1 OFFSET 0) AS rondo_new" // the offset keeps the parts from being queried one by one
+                : load.source();
+    }
+
+    @Override
+    void enter(Load load) throws SQLException {
+        if (!load.change().definition().isEmpty()) {
+            run("CREATE TABLE IF NOT EXISTS " + load.table() + " (" + load.change().definition() + ")");
+        }
+    }
+
+    @Override
+    List<String> upsert(Load load, String source) {
+        String assignments = load.assignments("", false);
+        return assignments.isEmpty()
+                ? List.of(load.insertMissing(source))
+                : List.of(
+                        "UPDATE " + load.table() + " AS rondo_old SET " + assignments + " FROM " + source + " WHERE "
+                                + load.sameKey(),
+                        load.insertMissing(source));
+    }
+
+    /** SQLite adds decimals and large whole numbers as doubles, so the sums are made here, in a copy of the rows. */
+    @Override
+    void runUpsert(Load load) throws SQLException {
+        if (load.change().added().isEmpty()) {
+            super.runUpsert(load);
+            return;
+        }
+        run("CREATE TEMP TABLE rondo_sums AS " + load.select());
+        for (Map.Entry<String, SqlType> column : load.types().entrySet()) {
+            if (load.change().added().contains(quoted(column.getKey()))) {
+                addOldValues(load, quoted(column.getKey()), column.getValue());
+            }
+        }
+        for (String statement : upsert(load, "rondo_sums AS rondo_new")) {
+            run(statement);
+        }
+        run("DROP TABLE temp.rondo_sums");
+    }
+
+    private void addOldValues(Load load, String column, SqlType type) throws SQLException {
+        try (Statement select = session.connection().createStatement();
+                PreparedStatement update = session.connection()
+                        .prepareStatement("UPDATE rondo_sums SET " + column + " = ? WHERE rowid = ?")) {
+            ResultSet pairs = select.executeQuery("SELECT rondo_new.rowid, rondo_old." + column + ", rondo_new." + column
+                    + " FROM rondo_sums AS rondo_new CROSS JOIN " + load.table() + " AS rondo_old ON " + load.sameKey());
+            long previous = 0;
+            while (pairs.next()) {
+                if (pairs.getLong(1) == previous) {
+                    throw new IllegalPlan("The table " + load.table() + " has several rows with one key, so it is"
+                            + " unclear which to add to. Remove the duplicates.");
+                }
+                previous = pairs.getLong(1);
+                update.setObject(1, SqliteValues.sum(pairs.getObject(2), pairs.getObject(3), type));
+                update.setLong(2, previous);
+                update.execute();
+            }
+        } catch (BadValue e) {
+            throw new IllegalPlan("A sum for " + load.table() + " cannot be written: " + e.in(column).getMessage() + ".", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (attached) {
+            quietly("DETACH " + STAGING);
+        }
+    }
+}

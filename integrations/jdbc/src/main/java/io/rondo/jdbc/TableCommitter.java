@@ -1,0 +1,304 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Committer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Commits a job's rows in one database. One transaction copies the staged rows of all tables and sets the
+ * {@link Marker}. If it can be prepared, preparing does that, and publishing commits it. Otherwise preparing rehearses
+ * it, and publishing runs it until it holds. A call that changes anything else first takes over from all earlier calls.
+ *
+ * <p>If an operator rolls a prepared transaction back, the job waits: finishing would leave files without rows, and
+ * copying the rows again would overrule the operator. A job must reach a database by one URL and user, because every
+ * step must group the tables alike, even while the database is down.
+ */
+final class TableCommitter implements Committer {
+    /**
+     * What {@code prepare} returns. That of a prepared transaction which only appends is the bare number of its call.
+     *
+     * @param call that of the prepared transaction, or {@link #UNPREPARED}
+     * @param digest vouches for the stored changes, whose SQL others could alter; empty if all tables are appended to
+     */
+    private record Vote(long call, String digest) {
+        /** Its text is no number, so a release that knows only prepared transactions fails on it. */
+        static final long UNPREPARED = -1;
+
+        static Vote parse(String text) {
+            String[] words = text.split(" ", 2);
+            return new Vote(
+                    words[0].equals(Marker.CHECKED) ? UNPREPARED : Long.parseLong(words[0]),
+                    words.length == 1 ? "" : words[1]);
+        }
+
+        String text() {
+            return ((call == UNPREPARED ? Marker.CHECKED : Long.toString(call)) + " " + digest).strip();
+        }
+    }
+
+    private interface Step {
+        void run(Server server, Marker marker) throws SQLException;
+    }
+
+    private final Database database;
+    private final List<StagingTable> tables;
+    private final String job;
+    private final long call;
+    private Vote vote;
+
+    TableCommitter(Database database, List<StagingTable> tables, String job, long call) {
+        this.database = database;
+        this.tables = tables;
+        this.job = job;
+        this.call = call;
+    }
+
+    /** Does not wait for a server that is out of reach, since the URL may be wrong. */
+    private void once(Step step) throws Exception {
+        try (Session session = database.connect()) {
+            run(session, step);
+        }
+    }
+
+    private void patiently(Step step) throws Exception {
+        try (Link link = new Link(database)) {
+            link.call(session -> {
+                run(session, step);
+                return null;
+            });
+        }
+    }
+
+    private void run(Session session, Step step) throws SQLException {
+        String id = tables.get(0).name();
+        try (Server server = Server.on(session, database.url(), job, PostgresServer.sessionName(id, call))) {
+            step.run(server, server.marker(id));
+        }
+    }
+
+    @Override
+    public void reserve() throws Exception {
+        once((server, marker) -> {
+            server.takeOver(marker, call);
+            server.transaction(() -> {
+                marker.hold(call);
+                for (StagingTable table : tables) {
+                    table.create(server);
+                }
+                if (server.hasOtherCommitter(marker)) {
+                    throw new IllegalPlan("The job writes to this database through another URL too, and its rows must"
+                            + " be one transaction. Take all its tables from one Jdbc, and name those of other schemas"
+                            + " as schema.table.");
+                }
+            });
+        });
+    }
+
+    @Override
+    public String prepare(List<String> written) throws Exception {
+        patiently((server, marker) -> {
+            server.takeOver(marker, call);
+            List<Load> loads = check(server, marker, written);
+            String digest = digest(loads.stream().map(Load::change).toList());
+            boolean prepared = tryOut(server, marker, loads);
+            vote = new Vote(prepared ? call : Vote.UNPREPARED, digest);
+        });
+        return vote.text();
+    }
+
+    /** Stores what publishing needs, and checks what the database would not. */
+    private List<Load> check(Server server, Marker marker, List<String> written) throws SQLException {
+        List<Load> loads = new ArrayList<>();
+        server.transaction(() -> {
+            marker.hold(call);
+            if (marker.is(Marker.PUBLISHED)) {
+                throw committedByHand();
+            }
+            for (StagingTable table : tables) {
+                loads.add(table.load(server, written));
+            }
+            marker.setState(Marker.OPEN);
+            marker.setReceipts(Stream.concat(
+                            written.stream(),
+                            loads.stream().map(load -> load.change().line()))
+                    .toList());
+            for (Load load : loads) {
+                server.beforeChecks(load);
+                load.requireSameTypes();
+                load.checkRows();
+            }
+        });
+        for (Load load : loads) {
+            server.afterChecks(load);
+        }
+        return loads;
+    }
+
+    /** Returns true if the transaction is prepared, and false if it has been rehearsed. */
+    private boolean tryOut(Server server, Marker marker, List<Load> loads) throws SQLException {
+        if (!server.canPrepare()) {
+            server.rehearse(() -> {
+                marker.hold(call);
+                enter(server, loads);
+                if (!server.provesAccepted(loads)) {
+                    copy(marker, loads);
+                }
+            });
+        } else if (server.prepare(new Branch(marker.id, call), () -> {
+            marker.hold(call);
+            enter(server, loads);
+            copy(marker, loads);
+        })) {
+            return true;
+        }
+        server.transaction(() -> {
+            marker.hold(call);
+            for (Load load : loads) {
+                server.makeDurable(load);
+            }
+            marker.setState(Marker.CHECKED);
+        });
+        return false;
+    }
+
+    /** All jobs take their locks in one order. */
+    private static void enter(Server server, List<Load> loads) throws SQLException {
+        for (Load load : loads.stream().sorted(Comparator.comparing(Load::table)).toList()) {
+            server.enter(load);
+        }
+    }
+
+    /** Old rows go in the reverse of the order in which new ones come, so that foreign keys hold throughout. */
+    private static void copy(Marker marker, List<Load> loads) throws SQLException {
+        for (int i = loads.size() - 1; i >= 0; i--) {
+            loads.get(i).deleteOldRows();
+        }
+        for (Load load : loads) {
+            load.writeNewRows();
+        }
+        marker.setState(Marker.PUBLISHED);
+    }
+
+    @Override
+    public void publish(String prepared) throws Exception {
+        Vote given = Vote.parse(prepared);
+        patiently((server, marker) -> {
+            if (given.call() != Vote.UNPREPARED) {
+                commit(server, marker, given);
+            } else if (!marker.is(Marker.PUBLISHED)) {
+                copyNow(server, marker, given, Marker.CHECKED);
+            }
+        });
+    }
+
+    /** The database forgets a transaction when it ends, so only the marker tells an earlier commit from a rollback. */
+    private void commit(Server server, Marker marker, Vote given) throws SQLException {
+        try {
+            server.commit(new Branch(marker.id, given.call()));
+        } catch (SQLException | IllegalPlan e) {
+            if (!marker.is(Marker.PUBLISHED)) {
+                throw e;
+            }
+        }
+        if (marker.is(Marker.REPEAT)) {
+            copyNow(server, marker, given, Marker.REPEAT);
+        } else if (!marker.is(Marker.PUBLISHED)) {
+            throw new IllegalPlan(
+                    "The job's prepared transaction was rolled back by hand, so its rows are missing. To have them"
+                            + " copied again, run " + marker.statementFor(Marker.REPEAT)
+                            + ". To do without them, set the state to '" + Marker.PUBLISHED + "'.");
+        }
+    }
+
+    private void copyNow(Server server, Marker marker, Vote given, String expectedState) throws SQLException {
+        server.takeOver(marker, call);
+        try {
+            server.transaction(() -> {
+                marker.hold(call);
+                if (marker.is(expectedState)) {
+                    List<Load> loads = storedLoads(server, marker.receipts(), given);
+                    enter(server, loads);
+                    copy(marker, loads);
+                } else if (!marker.is(Marker.PUBLISHED)) {
+                    throw new IllegalPlan("The database has no record of the checked rows. It has lost data, or the"
+                            + " job published them more than a week ago.");
+                }
+            });
+        } catch (IllegalPlan e) {
+            throw new IllegalPlan(
+                    "The job has committed, but its rows are not published yet: " + e.getMessage()
+                            + "\nRemove the cause, and the next try publishes them. To do without them, run "
+                            + marker.statementFor(Marker.PUBLISHED) + ".",
+                    e);
+        }
+    }
+
+    private List<Load> storedLoads(Server server, List<String> stored, Vote given) throws SQLException {
+        List<Change> changes = stored.stream()
+                .filter(line -> line.startsWith(Change.PREFIX))
+                .map(Change::parse)
+                .toList();
+        if (!digest(changes).equals(given.digest())) {
+            throw new IllegalPlan("The job's marker has been altered.");
+        }
+        List<Load> loads = new ArrayList<>();
+        for (int i = 0; i < tables.size(); i++) {
+            loads.add(new Load(server, tables.get(i), given.digest().isEmpty() ? Change.APPEND : changes.get(i), stored));
+        }
+        return loads;
+    }
+
+    private static String digest(List<Change> changes) {
+        if (changes.stream().allMatch(Change.APPEND::equals)) {
+            return "";
+        }
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            changes.forEach(change -> digest.update((change.line() + "\n").getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void clean(Optional<String> published) throws Exception {
+        Step step = (server, marker) -> {
+            try {
+                server.takeOver(marker, call);
+            } catch (IllegalPlan refused) {
+                if (marker.get(Marker.Field.STATE) == null) {
+                    return; // no call can have made anything
+                }
+                throw refused;
+            }
+            for (StagingTable table : tables) {
+                server.dropStaging(table.name());
+            }
+            server.transaction(marker::end);
+            marker.removeOld();
+            if (published.isEmpty() && marker.is(Marker.PUBLISHED)) {
+                throw committedByHand();
+            }
+        };
+        if (published.isPresent()) {
+            patiently(step);
+        } else {
+            once(step);
+        }
+    }
+
+    private static IllegalPlan committedByHand() {
+        return new IllegalPlan("The job's prepared transaction was committed by hand,"
+                + " so its rows are there although the job has not committed.");
+    }
+}
