@@ -12,8 +12,6 @@ import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import javax.sql.XAConnection;
-import javax.sql.XADataSource;
 
 /**
  * Opens connections with the job's driver. DriverManager would hide that from this class, which another loader has
@@ -23,8 +21,6 @@ import javax.sql.XADataSource;
  * @param snapshot the id of the snapshot that is read, if there is one
  */
 record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot, Limits limits) {
-    private static final String XA_SOURCE = "org.postgresql.xa.PGXADataSource";
-
     /** @param patience how long an {@link Outage} may last */
     record Limits(int connections, Duration patience) {
         static final Limits DEFAULT = new Limits(Integer.MAX_VALUE, Duration.ofMinutes(10));
@@ -70,7 +66,6 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
         properties.putAll(more);
         passwords().forEach(properties::setProperty);
         if (url.isPostgres()) {
-            properties.put("reWriteBatchedInserts", "true");
             properties.put("prepareThreshold", "0"); // a named statement would stay on a pooled connection
         }
         Driver driver = driver();
@@ -87,25 +82,6 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
         Map<String, String> all = new HashMap<>(url.passwords());
         Optional.ofNullable(password.call()).ifPresent(secret -> all.put("password", secret));
         return all;
-    }
-
-    XAConnection connectXa() throws Exception {
-        return patiently(Outage::isBusy, this::connectXaOnce);
-    }
-
-    private XAConnection connectXaOnce() throws Exception {
-        Class<?> type = Class.forName(XA_SOURCE, true, driver().getClass().getClassLoader());
-        XADataSource source = (XADataSource) type.getConstructor().newInstance();
-        type.getMethod("setUrl", String.class).invoke(source, url.forDriver());
-        for (Map.Entry<String, String> secret : passwords().entrySet()) {
-            type.getMethod("setProperty", String.class, String.class)
-                    .invoke(source, secret.getKey(), secret.getValue());
-        }
-        try {
-            return source.getXAConnection();
-        } catch (SQLException e) {
-            throw withoutUrl(e);
-        }
     }
 
     private Driver driver() throws SQLException {

@@ -159,26 +159,23 @@ public final class Jdbc {
     }
 
     /**
-     * Adds the values as rows to an existing table of PostgreSQL; other columns get their defaults. All rows that a job
-     * adds to one database appear in one transaction, table after table in the order of the program, if and only if the
-     * job commits. A job that writes to one database under two host names, or with different parameters, fails before
-     * its first task.
+     * Adds the values as rows to an existing table of PostgreSQL, MariaDB, MySQL or SQLite; other columns get their
+     * defaults. All rows that a job writes to one database appear in one transaction, table after table in the order of
+     * the program, if and only if the job commits. A job that writes to one database under two host names, or with
+     * different parameters, fails before its first task.
      *
-     * @throws IllegalPlan if a component cannot be a column, or the database is not PostgreSQL
+     * @throws IllegalPlan if a component cannot be a column, or the database is of another kind
      */
     public <R extends Record> Sink<Object, R> table(String table, Class<R> type) {
-        if (!database.url().isPostgres()) {
-            throw new IllegalPlan("Jdbc writes only to PostgreSQL, not to " + database.url()
-                    + ". Write files, or a Sink of your own.");
-        }
-        return new TableSink<>(database, new Table<>(table, type));
+        return table(table, type, WriteMode.append());
     }
 
-    /** As {@link #table(String, Class)}, with a choice of what becomes of the rows that the table has. */
+    /**
+     * As {@link #table(String, Class)}, with a choice of what becomes of the rows that the table has.
+     *
+     * @throws IllegalPlan also if the mode names a component that the record lacks
+     */
     public <R extends Record> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
-        if (mode != WriteMode.append()) {
-            throw new IllegalPlan("Jdbc can only append to " + table + ".");
-        }
-        return table(table, type);
+        return new TableSink<>(database, table, RowType.of(type), mode);
     }
 }

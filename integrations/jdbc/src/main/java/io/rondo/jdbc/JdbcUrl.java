@@ -85,6 +85,11 @@ record JdbcUrl(String text) {
                 + "?" + String.join("&", parameters.values());
     }
 
+    /** Tells ways into a database apart, and stays the same when a password changes. */
+    String withoutPassword() {
+        return PASSWORD.matcher(text).replaceAll("").replaceFirst("[?&]$", "");
+    }
+
     /** A driver's message without the URL's parameters. */
     String hiddenIn(String message) {
         return Passwords.hiddenIn(String.valueOf(message).replace(forDriver(), toString()));

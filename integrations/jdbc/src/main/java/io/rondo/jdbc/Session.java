@@ -73,16 +73,6 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
     }
 
     /**
-     * Names this session of PostgreSQL, so that a later committer can end it. Its commits are durable whatever the
-     * server's default is.
-     */
-    void beginWriting(String name) throws SQLException {
-        execute("SELECT set_config('application_name', ?, false), set_config('TimeZone', 'UTC', false)", name);
-        execute("SELECT set_config('synchronous_commit', 'on', false)"
-                + " WHERE current_setting('synchronous_commit') = 'off'");
-    }
-
-    /**
      * Sets MariaDB's session to UTC, and lets a task take an hour over the rows that it has fetched. MariaDB has no
      * settings for one transaction, so {@link #close} puts them back.
      */

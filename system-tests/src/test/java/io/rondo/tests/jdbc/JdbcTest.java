@@ -40,6 +40,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -329,17 +330,37 @@ class JdbcTest {
     }
 
     @Test
-    void aServerWithoutPreparedTransactionsIsRefusedAtTheReservation() throws Exception {
-        server.kill();
-        server.start(0);
-        try {
-            assertSays(
-                    "ALTER SYSTEM SET max_prepared_transactions",
-                    assertThrows(IllegalPlan.class, () -> reserve(1)).getMessage());
-        } finally {
-            server.kill();
-            server.start();
-        }
+    void aTransactionThatCannotBePreparedIsRunAfterTheDecision() throws Exception {
+        sql("CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_notify('sales', '');"
+                + " RETURN NULL; END $$; CREATE TRIGGER tell AFTER INSERT ON sales EXECUTE FUNCTION tell()");
+        reserve(1);
+        String prepared = prepare(2, write(1));
+        assertEquals(0, count("pg_prepared_xacts") + count("sales"));
+        publish(3, prepared);
+        clean(4, prepared);
+        assertEquals(1, count("sales"));
+    }
+
+    /** The statements are those of the release that wrote only through XA. */
+    @Test
+    void aCommitThatAnEarlierReleaseHasPreparedIsFinished() throws Exception {
+        String name = "job sales of " + server.address();
+        String id = "rondo_"
+                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
+        sql("CREATE TABLE rondo_commits (id text PRIMARY KEY, job text NOT NULL, state text NOT NULL,"
+                + " latest_call bigint NOT NULL, receipts text[], ended timestamptz);"
+                + "INSERT INTO rondo_commits VALUES ('" + id + "', 'job', 'open', 2, '{" + id + " 1 1}');"
+                + "CREATE TABLE " + id + " AS SELECT 1::bigint AS rondo_attempt, 7::bigint AS id, 'NL' AS country");
+        String gid = "1383034468_" + Base64.getEncoder().encodeToString(id.getBytes(StandardCharsets.UTF_8)) + "_AAAAAAAAAAI=";
+        String work = "BEGIN; UPDATE rondo_commits SET state = 'published'; INSERT INTO sales VALUES (7, 'NL');"
+                + " PREPARE TRANSACTION '" + gid + "'";
+        sql(work);
+        publish(3, "2");
+        assertEquals(List.of("7"), sql("SELECT id FROM sales"));
+        sql("DELETE FROM sales; UPDATE rondo_commits SET state = 'repeat'");
+        publish(4, "2");
+        clean(5, "2");
+        assertEquals(List.of("7"), sql("SELECT id FROM sales"));
     }
 
     private void reserve(long call) throws Exception {

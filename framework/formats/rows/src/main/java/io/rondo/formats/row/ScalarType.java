@@ -80,6 +80,7 @@ public final class ScalarType implements ColumnType {
     private final boolean isKey;
     private final int precision;
     private final int scale;
+    private final boolean hasDeclaredDigits;
 
     /**
      * Throws an IllegalArgumentException if the column's pattern or unit does not suit the type.
@@ -99,8 +100,10 @@ public final class ScalarType implements ColumnType {
                 ? patterned
                 : DeclaredForms.withUnit(javaClass, column.unit(), patterned);
         this.typedParser = Number.class.isAssignableFrom(javaClass) ? usual : parser;
+        this.hasDeclaredDigits = digits != null;
         this.precision = digits == null ? DEFAULT_PRECISION : digits.precision();
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
+        this.hasDeclaredDigits = digits != null;
     }
 
     private ScalarType(ScalarType other, int precision, int scale) {
@@ -137,6 +140,11 @@ public final class ScalarType implements ColumnType {
     /** The number of a decimal's digits after the point. */
     public int scale() {
         return scale;
+    }
+
+    /** Whether precision and scale are those of a {@link Decimal}, and not the defaults. */
+    public boolean hasDeclaredDigits() {
+        return hasDeclaredDigits;
     }
 
     /** That of {@link Column#pattern}; empty if there is none. */

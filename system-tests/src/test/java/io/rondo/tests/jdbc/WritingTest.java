@@ -1,0 +1,494 @@
+package io.rondo.tests.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.Committer;
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.api.io.Source;
+import io.rondo.api.io.Split;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.jdbc.Jdbc;
+import io.rondo.jdbc.WriteMode;
+import io.rondo.testing.database.Clients;
+import io.rondo.testing.postgres.PgBouncer;
+import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.jdbc.WrittenDatabases.Kind;
+import io.rondo.tests.jdbc.WrittenDatabases.Schema;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Writes real databases in all modes. No test may leave a staging table or a transaction. */
+@Tag("process")
+@Isolated("changes the JVM's time zone")
+class WritingTest {
+    private static final WriteMode APPEND = WriteMode.append();
+    private static WrittenDatabases databases;
+
+    private Schema schema;
+
+    record Sale(Long id, String country, Integer amount) {}
+
+    record Total(String country, long orders, BigDecimal amount) {}
+
+    /** One job on one sink, step by step. */
+    private static final class Job<R> implements AutoCloseable {
+        private final String name = UUID.randomUUID().toString();
+        private Sink<Object, R> sink;
+        private long call;
+        private String prepared;
+        private boolean published;
+
+        Job(Sink<Object, R> sink) {
+            this.sink = sink;
+        }
+
+        Committer committer() throws Exception {
+            return sink.committer(name, ++call);
+        }
+
+        Job<R> prepare(List<R> rows) throws Exception {
+            committer().reserve();
+            try (SinkWriter<Object, R> writer = sink.open(new Attempt(name, 0, 1, Object.class))) {
+                for (R row : rows) {
+                    writer.write(null, row);
+                }
+                prepared = committer().prepare(List.of(writer.prepare()));
+            }
+            return this;
+        }
+
+        void publish() throws Exception {
+            committer().publish(prepared);
+            published = true;
+        }
+
+        @Override
+        public void close() {
+            try {
+                committer().clean(published ? Optional.of(prepared) : Optional.empty());
+            } catch (Exception e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        databases = new WrittenDatabases(directory);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        databases.close();
+    }
+
+    @AfterEach
+    void nothingIsLeft() {
+        assertEquals(List.of(), schema == null ? List.of() : schema.leftovers());
+    }
+
+    private void use(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        schema.sql("CREATE TABLE sales (id bigint PRIMARY KEY, country varchar(2) NOT NULL,"
+                + " amount int CHECK (amount >= 0), note varchar(9) DEFAULT 'new');"
+                + "INSERT INTO sales VALUES (1, 'NL', 10, 'old'), (2, 'BE', 20, 'old')");
+    }
+
+    private static Sale sale(long id, String country, Integer amount) {
+        return new Sale(id, country, amount);
+    }
+
+    private Job<Sale> job(WriteMode mode) {
+        return new Job<>(Jdbc.database(schema.url()).table("sales", Sale.class, mode));
+    }
+
+    private <R extends Record> void write(String table, Class<R> type, WriteMode mode, List<R> rows) throws Exception {
+        try (Job<R> job = new Job<>(Jdbc.database(schema.url()).table(table, type, mode))) {
+            job.prepare(rows).publish();
+        }
+    }
+
+    private void write(WriteMode mode, Sale... rows) throws Exception {
+        write("sales", Sale.class, mode, List.of(rows));
+    }
+
+    private void assertSales(String... rows) {
+        assertEquals(List.of(rows), schema.sql("SELECT concat_ws(' ', id, country, amount, note) FROM sales ORDER BY id"));
+    }
+
+    private static String assertRefused(String pattern, Executable call) {
+        String message = assertThrows(IllegalPlan.class, call).getMessage();
+        assertTrue(message.matches("(?is).*(" + pattern + ").*") && !message.contains(Postgres.PASSWORD), message);
+        return message;
+    }
+
+    private void assertRefusedBeforeTheDecision(String pattern, WriteMode mode, Sale... rows) {
+        try (Job<Sale> job = job(mode)) {
+            assertRefused(pattern, () -> job.prepare(List.of(rows)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachModeChangesTheRowsThatItNames(Kind kind) throws Exception {
+        use(kind);
+        write(APPEND, sale(3, "NL", null));
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL new");
+        write(WriteMode.upsert("id"), sale(1, "DE", 11), sale(4, "NL", 40));
+        assertSales("1 DE 11 old", "2 BE 20 old", "3 NL new", "4 NL 40 new");
+        write(WriteMode.upsert("id").adding("amount"), sale(1, "DE", -1), sale(2, "BE", null), sale(3, "NL", 3));
+        assertSales("1 DE 10 old", "2 BE 20 old", "3 NL 3 new", "4 NL 40 new");
+        write(WriteMode.replaceWhere("country IN ('NL', '?') -- of today"), sale(4, "NL", 41));
+        assertSales("1 DE 10 old", "2 BE 20 old", "4 NL 41 new");
+        write(WriteMode.replaceAll(), sale(1, "FR", 1));
+        assertSales("1 FR 1 new");
+        write(WriteMode.replaceAll());
+        assertSales();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatCanBeCheckedIsRefusedBeforeTheDecision(Kind kind) throws Exception {
+        use(kind);
+        WriteMode upsert = WriteMode.upsert("id");
+        assertRefusedBeforeTheDecision("duplicate|unique", APPEND, sale(1, "NL", 1));
+        assertRefusedBeforeTheDecision("duplicate|unique", APPEND, sale(5, "NL", 1), sale(5, "NL", 1));
+        assertRefusedBeforeTheDecision("null", APPEND, sale(5, "NL", 1), sale(6, null, 1));
+        assertRefusedBeforeTheDecision("constraint", APPEND, sale(5, "NL", 1), sale(6, "NL", -1));
+        assertRefusedBeforeTheDecision("constraint", upsert.adding("amount"), sale(1, "NL", -11));
+        assertRefusedBeforeTheDecision("same key.* = \"1\"", upsert, sale(1, "NL", 1), sale(1, "NL", 2));
+        assertRefusedBeforeTheDecision("null in its key", upsert, new Sale(null, "NL", 1));
+        assertRefusedBeforeTheDecision("does not meet", WriteMode.replaceWhere("amount > 5"), sale(5, "NL", null));
+        assertRefusedBeforeTheDecision("note", WriteMode.replaceWhere("note = 'old'"));
+        assertSales("1 NL 10 old", "2 BE 20 old");
+    }
+
+    @Test
+    void aModeThatCannotWorkIsRefusedWhenTheProgramIsDefined() {
+        Jdbc shop = Jdbc.database("jdbc:sqlite:unused.db");
+        assertRefused("Choose among id, country", () -> shop.table("t", Sale.class, WriteMode.upsert("key")));
+        assertRefused("cannot add", () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("country")));
+        assertRefused("cannot add", () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("id")));
+        assertRefused("Only an upsert", () -> APPEND.adding("amount"));
+        assertRefused("not to jdbc:h2", () -> Jdbc.database("jdbc:h2:mem:").table("t", Sale.class));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    void aCreatedTableKeepsExactTotalsAndComesOnlyWithGoodRows(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        String table = Jdbc.database(schema.url()).quoted("To\"ta`ls? {x}");
+        WriteMode totals = WriteMode.upsert("country").adding("orders", "amount").creatingTable();
+        Total small = new Total("nl", 1, new BigDecimal("0.1"));
+        assertRefused("same key", () -> write(table, Total.class, totals, List.of(small, small)));
+        assertThrows(IllegalStateException.class, () -> schema.sql("SELECT * FROM " + table));
+        write(table, Total.class, totals, List.of(small, new Total("NL", 1, null), new Total("nl ", 1, null)));
+        write(table, Total.class, totals, List.of(new Total("nl", 2, new BigDecimal("12345678901234567.2"))));
+        assertEquals(List.of("3"), schema.sql("SELECT count(*) FROM " + table));
+        String total = schema.sql("SELECT amount FROM " + table + " WHERE orders = 3").get(0);
+        assertEquals(new BigDecimal("12345678901234567.3"), new BigDecimal(total).stripTrailingZeros());
+        assertRefused(
+                "range|64 bits", () -> write(table, Total.class, totals, List.of(new Total("nl", Long.MAX_VALUE, null))));
+    }
+
+    /** The job also reads the database that it writes, which SQLite's locks must allow. */
+    @ParameterizedTest
+    @EnumSource
+    void tablesThatReferToEachOtherAreReplacedTogether(Kind kind) throws Exception {
+        use(kind);
+        String deferred = kind.isMariaDb() ? "" : " DEFERRABLE INITIALLY DEFERRED";
+        schema.sql("CREATE TABLE notes (id bigint PRIMARY KEY, country text, amount int,"
+                + " FOREIGN KEY (id) REFERENCES sales (id)" + deferred + "); INSERT INTO notes VALUES (2, 'BE', 0)");
+        assertRefusedBeforeTheDecision("foreign key", WriteMode.replaceAll(), sale(1, "NL", 1));
+        Jdbc shop = Jdbc.database(schema.url());
+        LocalJobRunner.run(
+                (plan, args) -> plan.read(shop.rows("sales", "id", Sale.class))
+                        .map(sale -> sale(sale.id() + 10, sale.country(), sale.amount()))
+                        .write(shop.table("sales", Sale.class, WriteMode.replaceAll()))
+                        .write(shop.table("notes", Sale.class, WriteMode.replaceAll())),
+                1);
+        assertSales("11 NL 10 new", "12 BE 20 new");
+        assertEquals(List.of("11", "12"), schema.sql("SELECT id FROM notes ORDER BY id"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void manyBatchesArrive(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("CREATE TABLE wide (id bigint, country text, amount int)");
+        String text = "x".repeat(1000);
+        write("wide", Sale.class, APPEND, LongStream.range(0, 5000).mapToObj(id -> sale(id, text, 1)).toList());
+        assertEquals(List.of("5000 12497500"), schema.sql("SELECT concat_ws(' ', count(*), sum(id)) FROM wide"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "POSTGRES_PUBLISHED", "MARIADB_AS_MYSQL", "SQLITE"})
+    void aConflictThatArisesAfterTheCheckIsReportedUntilItIsRemovedOrTheRowsAreGivenUp(Kind kind) throws Exception {
+        use(kind);
+        try (Job<Sale> mended = job(APPEND).prepare(List.of(sale(3, "NL", 3)));
+                Job<Sale> givenUp = job(APPEND).prepare(List.of(sale(3, "BE", 3)))) {
+            write(APPEND, sale(3, "DE", 3));
+            assertRefused("has committed.*(duplicate|unique)", mended::publish);
+            schema.sql("DELETE FROM sales WHERE id = 3");
+            mended.publish();
+            String message = assertRefused("has committed.*(duplicate|unique)", givenUp::publish);
+            schema.sql(message.substring(message.lastIndexOf(", run ") + ", run ".length(), message.length() - 1));
+            givenUp.publish();
+        }
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 3 new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "SQLITE"})
+    void aRunIsFinishedInItsOwnModeByAProgramThatHasAnother(Kind kind) throws Exception {
+        use(kind);
+        try (Job<Sale> job = job(WriteMode.replaceWhere("country = 'NL'")).prepare(List.of(sale(3, "NL", 3)))) {
+            job.sink = job(WriteMode.replaceWhere("country = 'BE'")).sink;
+            job.publish();
+        }
+        assertSales("2 BE 20 old", "3 NL 3 new");
+    }
+
+    @Test
+    void aStoredConditionThatWasAlteredIsNotRun() throws Exception {
+        use(Kind.SQLITE);
+        try (Job<Sale> job = job(WriteMode.replaceWhere("country = 'NL'")).prepare(List.of())) {
+            schema.sql("UPDATE rondo_commits SET receipts = replace(receipts, 'NL', 'BE')");
+            assertRefused("altered", job::publish);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ofJobsThatReplaceATableAtOnceOneIsLeftAndAllOfThoseThatAddCount(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("CREATE TABLE totals (country varchar(2) PRIMARY KEY, orders bigint, amount decimal(9, 2))");
+        List<FutureTask<Void>> jobs = new ArrayList<>();
+        for (long id = 10; id < 13; id++) {
+            Sale sale = sale(id, "NL", 1);
+            Total total = new Total("NL", 1, new BigDecimal("0.1"));
+            jobs.add(new FutureTask<>(() -> {
+                write("sales", Sale.class, WriteMode.replaceAll(), List.of(sale));
+                write("totals", Total.class, WriteMode.upsert("country").adding("amount"), List.of(total));
+                return null;
+            }));
+        }
+        jobs.forEach(job -> new Thread(job).start());
+        for (FutureTask<Void> job : jobs) {
+            job.get();
+        }
+        assertEquals(1, schema.sql("SELECT id FROM sales").size());
+        assertEquals(List.of("1"), schema.sql("SELECT count(*) FROM totals WHERE amount = 0.3"));
+    }
+
+    @Test
+    void mariaDbNeitherMistakesAnotherIndexForTheKeyNorWritesWhatItCannotUndo() throws Exception {
+        use(Kind.MARIADB);
+        schema.sql("ALTER TABLE sales ADD UNIQUE (country), MODIFY id bigint AUTO_INCREMENT");
+        assertRefusedBeforeTheDecision("duplicate", WriteMode.upsert("id"), sale(3, "NL", 3));
+        assertRefusedBeforeTheDecision("same key", WriteMode.upsert("country"), sale(3, "de", 3), sale(4, "DE", 3));
+        write(APPEND, sale(0, "DE", 0));
+        assertSales("0 DE 0 new", "1 NL 10 old", "2 BE 20 old");
+        schema.sql("ALTER TABLE sales ENGINE = MyISAM");
+        assertRefusedBeforeTheDecision("engine MyISAM", APPEND);
+    }
+
+    @Test
+    void sqliteComparesKeysInTheirCollation() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        schema.sql("CREATE TABLE sales (id int, country text COLLATE NOCASE UNIQUE, amount int);"
+                + "INSERT INTO sales VALUES (1, 'NL', 1)");
+        assertRefusedBeforeTheDecision("same key", WriteMode.upsert("country"), sale(3, "nl", 3), sale(4, "NL", 3));
+        write(WriteMode.replaceWhere("country = 'nl'"), sale(2, "Nl", 1));
+        assertEquals(List.of("2"), schema.sql("SELECT id FROM sales"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void aGeneratedColumnIsComputedAndCannotBeWritten(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        schema.sql("CREATE TABLE sales (id bigint, country text, amount int GENERATED ALWAYS AS (2 * id) STORED)");
+        assertRefusedBeforeTheDecision("generated", APPEND, sale(1, "NL", 1));
+        record Bare(long id) {}
+        write("sales", Bare.class, APPEND, List.of(new Bare(4)));
+        assertEquals(List.of("8"), schema.sql("SELECT amount FROM sales"));
+    }
+
+    @Test
+    void aPlainAppendToPostgresIsCheckedWithoutWritingAllRowsTwice() throws Exception {
+        use(Kind.POSTGRES);
+        List<Sale> rows = LongStream.range(3, 2000).mapToObj(id -> sale(id, "NL", 1)).toList();
+        try (Job<Sale> job = job(APPEND)) {
+            job.prepare(rows);
+            assertEquals(List.of("8192"), schema.sql("SELECT pg_relation_size('sales')"));
+        }
+    }
+
+    @Test
+    void aSubscriberOfAllTablesKeepsRunning() throws Exception {
+        Postgres server = databases.plain();
+        Postgres.sql(server.adminUrl(), "CREATE DATABASE origin OWNER etl");
+        Postgres.sql(server.adminUrl(), "CREATE DATABASE replica");
+        String origin = WrittenDatabases.inDatabase("origin", server.adminUrl());
+        String replica = WrittenDatabases.inDatabase("replica", server.adminUrl());
+        schema = new Schema(Kind.POSTGRES_PUBLISHED, "public", WrittenDatabases.inDatabase("origin", server.url()));
+        String table = "CREATE TABLE sales (id bigint PRIMARY KEY, country text, amount int)";
+        schema.sql(table);
+        Postgres.sql(replica, table);
+        Postgres.sql(origin, "CREATE PUBLICATION everything FOR ALL TABLES");
+        Postgres.sql(origin, "SELECT pg_create_logical_replication_slot('everything', 'pgoutput')");
+        Postgres.sql(
+                replica,
+                "CREATE SUBSCRIPTION everything CONNECTION '" + origin.substring("jdbc:".length())
+                        + "' PUBLICATION everything WITH (create_slot = false, copy_data = false)");
+        write(APPEND, sale(1, "NL", 1), sale(2, "BE", 2));
+        write(WriteMode.upsert("id").adding("amount"), sale(1, "NL", 10));
+        assertRefused("CREATE TABLE fresh", () -> write("fresh", Sale.class, APPEND.creatingTable(), List.of()));
+        write(WriteMode.replaceWhere("country = 'BE'"), sale(3, "BE", 3));
+        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        while (!Postgres.sql(replica, "SELECT amount FROM sales ORDER BY id").equals(List.of("11", "3"))) {
+            assertFalse(System.nanoTime() - end > 0, "the subscriber has stopped");
+            LockSupport.parkNanos(20_000_000);
+        }
+        Postgres.sql(replica, "DROP SUBSCRIPTION everything");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES_PUBLISHED", "MARIADB", "SQLITE"})
+    void markersGoAWeekAfterTheirJobs(Kind kind) throws Exception {
+        use(kind);
+        write(APPEND);
+        String markers = kind.isPostgres()
+                ? "SELECT viewname FROM pg_views WHERE schemaname = current_schema()"
+                : "SELECT id FROM rondo_commits";
+        String old = schema.sql(markers).get(0);
+        schema.sql(
+                kind.isPostgres()
+                        ? "COMMENT ON COLUMN " + old + ".ended IS '1'"
+                        : "UPDATE rondo_commits SET ended = '2001-01-01 00:00:00'");
+        write(APPEND);
+        write(APPEND);
+        assertEquals(2, schema.sql(markers).size());
+        assertFalse(schema.sql(markers).contains(old));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "POSTGRES_XA"})
+    void aPooledConnectionIsLeftAsItWas(Kind kind) throws Exception {
+        try (PgBouncer pool = new PgBouncer(kind.prepares() ? databases.preparing() : databases.plain(), 1)) {
+            schema = new Schema(kind, "etl", pool.url() + "&prepareThreshold=0");
+            schema.sql("CREATE TABLE sales (id bigint PRIMARY KEY, country text, amount int)");
+            String state = "SELECT name || setting FROM pg_settings UNION ALL SELECT pg_backend_pid()::text"
+                    + " UNION ALL SELECT name FROM pg_prepared_statements"
+                    + " UNION ALL SELECT objid::text FROM pg_locks WHERE locktype = 'advisory'";
+            List<String> before = schema.sql(state);
+            try (Job<Sale> job = new Job<>(Jdbc.database(pool.url()).table("sales", Sale.class, WriteMode.upsert("id")))) {
+                job.prepare(List.of(sale(1, "NL", 1))).publish();
+            }
+            assertEquals(before, schema.sql(state));
+            assertEquals(List.of("1"), schema.sql("SELECT id FROM sales"));
+            nothingIsLeft();
+            schema = null;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void extremeValuesArriveAsTheyAreInAnyTimeZone(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        WrittenValues.Table<?> table = WrittenValues.of(kind);
+        schema.sql("CREATE TABLE things (" + table.columns() + ")");
+        TimeZone before = TimeZone.getDefault();
+        try {
+            for (String zone : List.of("UTC", "Asia/Kathmandu", "America/St_Johns")) {
+                TimeZone.setDefault(TimeZone.getTimeZone(zone)); // PostgreSQL's driver gives it to the session too
+                replace(table);
+                assertEquals(table.printed(), String.join("\n", printed()).replace('\t', '|') + "\n", zone);
+            }
+        } finally {
+            TimeZone.setDefault(before);
+        }
+    }
+
+    private <R extends Record> void replace(WrittenValues.Table<R> table) throws Exception {
+        write("things", table.type(), WriteMode.replaceAll(), table.rows());
+    }
+
+    private List<String> printed() throws Exception {
+        String name = schema.name();
+        return switch (schema.kind()) {
+            case SQLITE -> Clients.sqlite(Path.of(name), "SELECT * FROM things;");
+            case MARIADB -> databases.mariaDb().client(name, "SET time_zone = '+00:00'; SELECT * FROM things;");
+            default -> databases.plain().client("SET TimeZone = UTC; SELECT * FROM " + name + ".things;");
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void aValueThatWouldChangeIsRefusedInWords(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        int tables = 0;
+        for (WrittenValues.Unfit unfit : WrittenValues.unfit(kind)) {
+            String table = "t" + tables++;
+            schema.sql("CREATE TABLE " + table + " (v " + unfit.column() + ")");
+            String message = assertThrows(IllegalPlan.class, () -> writeOne(table, unfit.row()), unfit::toString)
+                    .getMessage();
+            assertTrue(message.matches("(?s).*column.{1,40}v\\b.*"), message);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private <R extends Record> void writeOne(String table, R row) throws Exception {
+        write(table, (Class<R>) row.getClass(), APPEND, List.of(row));
+    }
+
+    /** Reading the table back shows that the created types hold what the record does. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void aTableThatIsCreatedFromARecordGivesItBack(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        write("things", WrittenValues.Usual.class, APPEND.creatingTable(), List.of(WrittenValues.USUAL));
+        assertEquals(
+                List.of(WrittenValues.USUAL),
+                readAll(Jdbc.database(schema.url()).rows("things", "id", WrittenValues.Usual.class)));
+    }
+
+    private static <R, S extends Split> List<R> readAll(Source<Long, R, S> source) throws Exception {
+        List<R> rows = new ArrayList<>();
+        for (S split : source.splits(Integer.MAX_VALUE)) {
+            try (RecordReader<Long, R> reader = source.open(split)) {
+                while (reader.next()) {
+                    rows.add(reader.value());
+                }
+            }
+        }
+        return rows;
+    }
+}
