@@ -94,7 +94,9 @@ final class InsertBatch implements Batch {
                 }
             }
         } catch (SQLException e) {
-            throw server.unlessLasting(e);
+            // The user knows the column, and not the staging table.
+            String message = String.valueOf(e.getMessage()).replaceAll("`[^`]*`\\.`" + staging + "`\\.", "");
+            throw server.unlessLasting(new SQLException(message, e.getSQLState(), e.getErrorCode(), e));
         }
     }
 

@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
  * marker. So calls exclude each other by a named lock, which lasts as long as their session.
  */
 final class MariaDbServer extends Server {
-    private static final String NO_SUCH_TABLE = "42S02";
+    private static final String PART = "(`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^\\s.`\"]+)";
+    private static final Pattern NAME = Pattern.compile("\\s*(?:" + PART + "\\s*\\.\\s*)?" + PART + "\\s*");
+
     private static final int NO_SUCH_SESSION = 1094;
     private static final int WAIT_SECONDS = 30;
     private static final int POLL_MILLIS = 10;
@@ -60,17 +62,25 @@ final class MariaDbServer extends Server {
         run("START TRANSACTION");
     }
 
+    /** Asks the catalog, since the driver would log a query that fails. */
     @Override
     boolean exists(String table) throws SQLException {
-        try {
-            run("SELECT 1 FROM " + table + " WHERE 1 = 0");
-            return true;
-        } catch (IllegalPlan e) {
-            if (e.getCause() instanceof SQLException cause && NO_SUCH_TABLE.equals(cause.getSQLState())) {
-                return false;
-            }
-            throw e;
+        Matcher name = NAME.matcher(table);
+        if (!name.matches()) {
+            throw new IllegalPlan(table + " is not the name of a table. Pass it through Jdbc.quoted.");
         }
+        return !session.texts(
+                        "SELECT 1 FROM information_schema.tables WHERE table_schema = ? AND table_name = ?",
+                        name.group(1) == null ? session.texts("SELECT DATABASE()").get(0) : unquoted(name.group(1)),
+                        unquoted(name.group(2)))
+                .isEmpty();
+    }
+
+    private static String unquoted(String part) {
+        String quote = part.substring(0, 1);
+        return quote.equals("`") || quote.equals("\"")
+                ? part.substring(1, part.length() - 1).replace(quote + quote, quote)
+                : part;
     }
 
     @Override

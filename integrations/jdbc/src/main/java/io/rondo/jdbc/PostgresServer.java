@@ -99,8 +99,9 @@ final class PostgresServer extends Server {
     void requireCreatable(String table, String definition) throws SQLException {
         run("SAVEPOINT trial");
         create(table, definition);
-        boolean published = holds("EXISTS (SELECT FROM pg_publication_tables"
-                + " WHERE to_regclass(format('%I.%I', schemaname, tablename)) = to_regclass(" + literal(table) + "))");
+        boolean published = holds("EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace"
+                + " JOIN pg_publication_tables ON schemaname = nspname AND tablename = relname"
+                + " WHERE c.oid = to_regclass(" + literal(table) + "))");
         run("ROLLBACK TO trial");
         if (published) {
             throw new IllegalPlan("A publication would include the new table " + table + ", and subscribers that lack it"

@@ -25,11 +25,15 @@ import static io.rondo.tests.faults.Daemon.Kind.MASTER;
 import static io.rondo.tests.faults.Daemon.Kind.NODE;
 import static io.rondo.tests.faults.Daemon.Kind.WORKER;
 import static io.rondo.tests.faults.MatrixRow.at;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.tests.jdbc.WrittenDatabases;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The crash points of the commit, for a job with files in the store, files on {@code file:} and rows in PostgreSQL.
- * Cases run and are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row.
+ * Cases run and are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row. Each database
+ * and mode also meets a fault at each of its statements, in a {@link StruckCommit}.
  */
 class DatabaseMatrixTest {
     private static final String ROW = System.getProperty("rondo.row", "");
@@ -134,6 +139,66 @@ class DatabaseMatrixTest {
                     List.of(),
                     results.stream().filter(result -> !result.right()).toList());
         }
+    }
+
+    @Test
+    @Tag("process")
+    void someFaultsAtTheStatementsOfEachDatabaseAndModeDoNoHarm() throws Exception {
+        strikeStatements(Integer.getInteger("rondo.one-in", 100), new StringBuilder());
+    }
+
+    @Test
+    @Tag("faults")
+    void noFaultAtAStatementOfAnyDatabaseAndModeDoesHarm() throws Exception {
+        StringBuilder report = new StringBuilder("""
+                # Crash points of each database and mode
+
+                A job's steps write two tables, with a fault at one of the statements that change something. The caller is
+                killed, or paused until others have ended the job, or its reply is lost; or the server is killed before a step.
+                A case passes if no row appears before the decision, all appear once and together, and nothing is left behind.
+                The numbers count the cases, all of which passed.
+
+                | Database | Mode | Killed | Paused | Reply lost | Server killed |
+                |---|---|---|---|---|---|
+                """);
+        int cases = strikeStatements(1, report);
+        FaultsPage.publish("sql-matrix", cases + " cases", cases + " passed", report.toString());
+    }
+
+    /** Returns the number of cases, of which each is run with a chance of one in so many. */
+    private int strikeStatements(int oneIn, StringBuilder report) throws Exception {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        long seed = Long.getLong("rondo.seed", 1);
+        Random random = new Random(seed);
+        int cases = 0;
+        try (WrittenDatabases databases = new WrittenDatabases(directory)) {
+            for (WrittenDatabases.Kind kind : WrittenDatabases.Kind.values()) {
+                WrittenDatabases.Schema schema = databases.newSchema(kind);
+                StruckCommit.createTables(schema);
+                thread.setContextClassLoader(StruckDriver.loader(directory));
+                for (StruckCommit.Mode mode : StruckCommit.Mode.values()) {
+                    int statements = new StruckCommit(databases, schema, mode, StruckCommit.Fault.KILLED, -1).run();
+                    report.append("| " + kind.title + " | " + mode.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                    for (StruckCommit.Fault fault : StruckCommit.Fault.values()) {
+                        int steps = kind == WrittenDatabases.Kind.SQLITE ? 0 : StruckCommit.STEPS;
+                        int points = fault == StruckCommit.Fault.SERVER_KILLED ? steps : statements;
+                        for (int point = 0; point < points; point++) {
+                            if (random.nextInt(oneIn) == 0) {
+                                StruckCommit commit = new StruckCommit(databases, schema, mode, fault, point);
+                                assertDoesNotThrow(commit::run, kind + " " + mode + " " + fault + " " + point + ", seed " + seed);
+                                cases++;
+                            }
+                        }
+                        report.append(" | ").append(points);
+                    }
+                    report.append(" |\n");
+                }
+            }
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+        return cases;
     }
 
     private static String report(List<FaultRun.Result> results) {

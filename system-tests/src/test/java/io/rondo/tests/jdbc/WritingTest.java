@@ -74,14 +74,19 @@ class WritingTest {
         }
 
         Job<R> prepare(List<R> rows) throws Exception {
+            String receipt = stage(rows);
+            prepared = committer().prepare(List.of(receipt));
+            return this;
+        }
+
+        String stage(List<R> rows) throws Exception {
             committer().reserve();
             try (SinkWriter<Object, R> writer = sink.open(new Attempt(name, 0, 1, Object.class))) {
                 for (R row : rows) {
                     writer.write(null, row);
                 }
-                prepared = committer().prepare(List.of(writer.prepare()));
+                return writer.prepare();
             }
-            return this;
         }
 
         void publish() throws Exception {
@@ -349,6 +354,21 @@ class WritingTest {
             job.prepare(rows);
             assertEquals(List.of("8192"), schema.sql("SELECT pg_relation_size('sales')"));
         }
+    }
+
+    @Test
+    void unloggedRowsOutliveACrashAfterTheDecisionAndAreMissedBeforeIt() throws Exception {
+        use(Kind.POSTGRES_PUBLISHED);
+        try (Job<Sale> decided = job(WriteMode.replaceAll()).prepare(List.of(sale(3, "NL", 3)));
+                Job<Sale> undecided = job(WriteMode.replaceAll())) {
+            String receipt = undecided.stage(List.of(sale(4, "NL", 4)));
+            databases.crash(schema.kind());
+            assertRefused("0 of the 1 rows", () -> undecided.committer().prepare(List.of(receipt)));
+            decided.publish();
+            databases.crash(schema.kind());
+            decided.publish();
+        }
+        assertSales("3 NL 3 new");
     }
 
     @Test

@@ -103,7 +103,6 @@ public final class ScalarType implements ColumnType {
         this.hasDeclaredDigits = digits != null;
         this.precision = digits == null ? DEFAULT_PRECISION : digits.precision();
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
-        this.hasDeclaredDigits = digits != null;
     }
 
     private ScalarType(ScalarType other, int precision, int scale) {
@@ -116,6 +115,7 @@ public final class ScalarType implements ColumnType {
         this.typedParser = other.typedParser;
         this.precision = precision;
         this.scale = scale;
+        this.hasDeclaredDigits = true;
     }
 
     /** The same type with the digits of a table's column, in place of those of {@link Decimal}. */
