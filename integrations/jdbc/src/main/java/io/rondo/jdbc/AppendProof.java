@@ -49,7 +49,10 @@ final class AppendProof {
         Set<Long> tables = new HashSet<>();
         for (Load load : loads) {
             long table = server.number("SELECT " + PostgresServer.literal(load.table()) + "::regclass::oid");
-            if (!load.appends() || !tables.add(table) || !server.holds(IS_PLAIN.formatted(table)) || !holdsFor(load, table)) {
+            if (!load.appends()
+                    || !tables.add(table)
+                    || !server.holds(IS_PLAIN.formatted(table))
+                    || !holdsFor(load, table)) {
                 return false;
             }
         }
@@ -62,7 +65,8 @@ final class AppendProof {
     private boolean holdsFor(Load load, long table) throws SQLException {
         Set<String> written = load.types().keySet();
         Set<String> demands = new HashSet<>(Set.of("true"));
-        for (List<String> row : server.rows("SELECT attname FROM pg_attribute WHERE attnotnull AND attrelid = " + table)) {
+        for (List<String> row :
+                server.rows("SELECT attname FROM pg_attribute WHERE attnotnull AND attrelid = " + table)) {
             if (written.contains(row.get(0))) {
                 demands.add(server.quoted(row.get(0)) + " IS NOT NULL");
             }
@@ -80,10 +84,13 @@ final class AppendProof {
             if (!"1".equals(column.get(3)) || (column.get(2).equals("1") && !written.contains(column.get(1)))) {
                 return false;
             } else if (written.contains(column.get(1))) {
-                indexes.computeIfAbsent(column.get(0), index -> new ArrayList<>()).add(server.quoted(column.get(1)));
+                indexes.computeIfAbsent(column.get(0), index -> new ArrayList<>())
+                        .add(server.quoted(column.get(1)));
             }
         }
-        indexed.stream().filter(column -> column.get(2).equals("1")).forEach(column -> unique.add(indexes.get(column.get(0))));
+        indexed.stream()
+                .filter(column -> column.get(2).equals("1"))
+                .forEach(column -> unique.add(indexes.get(column.get(0))));
         for (List<String> columns : indexes.values()) {
             demands.add(Load.each(columns, column -> "COALESCE(pg_column_size(" + column + "), 0)", " + ") + " < "
                     + INDEXED_BYTES);
@@ -93,7 +100,8 @@ final class AppendProof {
             return false;
         }
         for (List<String> key : unique) {
-            if (count(load, "count(DISTINCT (" + String.join(", ", key) + "))") != load.rows() || meetsOldRow(load, key)) {
+            if (count(load, "count(DISTINCT (" + String.join(", ", key) + "))") != load.rows()
+                    || meetsOldRow(load, key)) {
                 return false;
             }
         }
@@ -110,7 +118,8 @@ final class AppendProof {
         }
         server.run("ANALYZE " + load.stagingName());
         String same = Load.each(key, column -> "rondo_old." + column + " = rondo_new." + column, " AND ");
-        return server.number("SELECT count(*) FROM " + load.source() + " JOIN " + load.table() + " AS rondo_old ON " + same)
+        return server.number(
+                        "SELECT count(*) FROM " + load.source() + " JOIN " + load.table() + " AS rondo_old ON " + same)
                 > 0;
     }
 }

@@ -96,7 +96,9 @@ final class CopyBatch implements Batch {
                     .getMethod("copyIn", String.class, InputStream.class)
                     .invoke(copier, statement, new ByteArrayInputStream(text.bytes, 0, text.position));
         } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof SQLException cause ? server.unlessLasting(cause) : new SQLException(e.getCause());
+            throw e.getCause() instanceof SQLException cause
+                    ? server.unlessLasting(cause)
+                    : new SQLException(e.getCause());
         } catch (ReflectiveOperationException e) {
             throw new SQLException("The job's driver has no COPY. Use PostgreSQL's own.", e);
         }

@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,8 @@ final class ExactTimes {
     private static final Pattern ISO_TIMESTAMP =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d(:\\d\\d)?)?");
     private static final Pattern FRACTION = Pattern.compile(":\\d\\d\\.(\\d*[1-9])");
-    private static final Pattern ZONE = Pattern.compile("(?i):\\d\\d(\\.\\d+)?\\s*([AP]M\\s*)?([+-]\\d|(?![AP]M|BC|AD)[a-z])");
+    private static final Pattern ZONE =
+            Pattern.compile("(?i):\\d\\d(\\.\\d+)?\\s*([AP]M\\s*)?([+-]\\d|(?![AP]M|BC|AD)[a-z])");
 
     private ExactTimes() {}
 
@@ -70,11 +72,11 @@ final class ExactTimes {
 
     /** @param digits those of a second's fraction that the column keeps */
     static LocalDateTime cut(LocalDateTime time, int digits, Object value, SqlType column) {
-        return time.withNano(cut(time.getNano(), digits, value, column));
+        return time.withNano(cut(time.get(ChronoField.NANO_OF_SECOND), digits, value, column));
     }
 
     static LocalTime cut(LocalTime time, int digits, SqlType column) {
-        return time.withNano(cut(time.getNano(), digits, time, column));
+        return time.withNano(cut(time.get(ChronoField.NANO_OF_SECOND), digits, time, column));
     }
 
     static LocalTime utc(OffsetTime time) {
@@ -83,7 +85,7 @@ final class ExactTimes {
 
     static Duration cut(Duration duration, int digits, SqlType column) {
         Duration micros = duration.truncatedTo(ChronoUnit.MICROS);
-        return micros.withNanos(cut(micros.getNano(), digits, duration, column));
+        return Duration.ofSeconds(micros.getSeconds(), cut(micros.getNano(), digits, duration, column));
     }
 
     private static int cut(int nanos, int digits, Object value, SqlType column) {
@@ -106,7 +108,9 @@ final class ExactTimes {
         Matcher fraction = FRACTION.matcher(text);
         if (fraction.find() && fraction.group(1).length() > digits) {
             throw ExactValues.rounded(value, column);
-        } else if (column.kind().equals("date") ? text.contains(":") : !keepsZone && ZONE.matcher(text).find()) {
+        } else if (column.kind().equals("date")
+                ? text.contains(":")
+                : !keepsZone && ZONE.matcher(text).find()) {
             throw ExactValues.unfit(value, column, "Parse it into a class of java.time");
         }
         return ExactValues.text(text);

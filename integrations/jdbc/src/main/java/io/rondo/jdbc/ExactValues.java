@@ -54,7 +54,8 @@ final class ExactValues {
         if (value instanceof Long || value instanceof Integer) {
             return (Number) value;
         }
-        BigDecimal number = value instanceof Double wide && Double.isFinite(wide) ? new BigDecimal(wide) : number(value);
+        BigDecimal number =
+                value instanceof Double wide && Double.isFinite(wide) ? new BigDecimal(wide) : number(value);
         if (number == null || (long) number.precision() - number.scale() > MAX_WHOLE_DIGITS) {
             throw wrongKind(value, column);
         }
@@ -106,7 +107,8 @@ final class ExactValues {
     static boolean isInfiniteOrNaN(Object value) {
         return value instanceof String text
                 ? text.equals("NaN") || text.equals("Infinity") || text.equals("-Infinity")
-                : (value instanceof Double || value instanceof Float) && !Double.isFinite(((Number) value).doubleValue());
+                : (value instanceof Double || value instanceof Float)
+                        && !Double.isFinite(((Number) value).doubleValue());
     }
 
     /** A binary fraction stands for a decimal if it rounds to all of that one's digits. */
@@ -120,9 +122,7 @@ final class ExactValues {
 
     /** Refuses what a driver would change: bytes that are no UTF-8, and text that is not Unicode. */
     static String text(Object value) {
-        String text = value instanceof byte[] bytes
-                ? Utf8.decode(bytes, 0, bytes.length)
-                : ScalarType.format(value);
+        String text = value instanceof byte[] bytes ? Utf8.decode(bytes, 0, bytes.length) : ScalarType.format(value);
         StoredValues.requireUnicode(text);
         return text;
     }
@@ -130,7 +130,9 @@ final class ExactValues {
     /** Databases cut the spaces at the end of a text that is too long, without a word. */
     static String limitedText(Object value, SqlType column) {
         String text = text(value);
-        if (column.size() >= 0 && text.length() > column.size() && text.codePointCount(0, text.length()) > column.size()) {
+        if (column.size() >= 0
+                && text.length() > column.size()
+                && text.codePointCount(0, text.length()) > column.size()) {
             throw new BadValue(shown(text) + " is too long for " + column + ". Shorten it, or widen the column");
         }
         return text;
@@ -139,6 +141,8 @@ final class ExactValues {
     static byte[] bytes(Object value) {
         return value instanceof byte[] bytes
                 ? bytes
-                : value instanceof String text ? StoredValues.bytes(text) : text(value).getBytes(StandardCharsets.UTF_8);
+                : value instanceof String text
+                        ? StoredValues.bytes(text)
+                        : text(value).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -180,7 +180,8 @@ final class Load {
 
     /** The second half of an upsert. */
     String insertMissing(String source) {
-        return insert(source) + " WHERE NOT EXISTS (SELECT 1 FROM " + table() + " AS rondo_old WHERE " + sameKey() + ")";
+        return insert(source) + " WHERE NOT EXISTS (SELECT 1 FROM " + table() + " AS rondo_old WHERE " + sameKey()
+                + ")";
     }
 
     String sameKey() {
@@ -194,8 +195,9 @@ final class Load {
      * @param sums whether the statement is to do the adding
      */
     String assignments(String owner, boolean sums) {
-        List<String> changed =
-                columns.stream().filter(column -> !change.key().contains(column)).toList();
+        List<String> changed = columns.stream()
+                .filter(column -> !change.key().contains(column))
+                .toList();
         return each(
                 changed,
                 column -> owner + column + " = "

@@ -41,7 +41,8 @@ final class MariaDbServer extends Server {
     /** Without these modes, values that do not fit would be cut, 0 would draw a new id, and '' might become null. */
     MariaDbServer(Session session, JdbcUrl url, String job) throws SQLException {
         super(session, url, job);
-        this.isMariaDb = session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        this.isMariaDb =
+                session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
         run("SET @rondo_sql_mode = @@sql_mode, sql_mode = CONCAT(REPLACE(@@sql_mode, 'EMPTY_STRING_IS_NULL', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION')");
     }
@@ -71,7 +72,9 @@ final class MariaDbServer extends Server {
         }
         return !session.texts(
                         "SELECT 1 FROM information_schema.tables WHERE table_schema = ? AND table_name = ?",
-                        name.group(1) == null ? session.texts("SELECT DATABASE()").get(0) : unquoted(name.group(1)),
+                        name.group(1) == null
+                                ? session.texts("SELECT DATABASE()").get(0)
+                                : unquoted(name.group(1)),
                         unquoted(name.group(2)))
                 .isEmpty();
     }
@@ -99,7 +102,8 @@ final class MariaDbServer extends Server {
 
     @Override
     void requireTransactional(String table) throws SQLException {
-        Matcher engine = ENGINE.matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
+        Matcher engine =
+                ENGINE.matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
         if (!engine.find()) {
             throw new IllegalPlan(table + " is a view, or its engine is hidden, so it may not have transactions."
                     + " Write to a table of InnoDB.");
@@ -152,7 +156,9 @@ final class MariaDbServer extends Server {
         String holder = holder(marker.id);
         marker.requireNoLaterCall(call);
         endSession(holder);
-        if (!rows("SELECT GET_LOCK('" + marker.id + "', " + WAIT_SECONDS + ")").get(0).contains("1")) {
+        if (!rows("SELECT GET_LOCK('" + marker.id + "', " + WAIT_SECONDS + ")")
+                .get(0)
+                .contains("1")) {
             throw new SQLException("Another call still holds the commit of " + job + ".");
         }
         lock = marker.id;
@@ -194,7 +200,8 @@ final class MariaDbServer extends Server {
     @Override
     void afterChecks(Load load) throws SQLException {
         if (!load.change().definition().isEmpty() && !exists(load.table())) {
-            run("CREATE TABLE IF NOT EXISTS " + load.table() + " (" + load.change().definition() + ") ENGINE = InnoDB");
+            run("CREATE TABLE IF NOT EXISTS " + load.table() + " ("
+                    + load.change().definition() + ") ENGINE = InnoDB");
         }
     }
 
@@ -255,7 +262,8 @@ final class MariaDbServer extends Server {
         return rows("XA RECOVER").stream()
                 .filter(row -> row.get(0).equals(Integer.toString(Branch.FORMAT))
                         && row.get(3).startsWith(marker))
-                .map(row -> new Branch(marker, HexFormat.fromHexDigitsToLong(row.get(3).substring(marker.length()))))
+                .map(row -> new Branch(
+                        marker, HexFormat.fromHexDigitsToLong(row.get(3).substring(marker.length()))))
                 .toList();
     }
 

@@ -86,7 +86,8 @@ final class PostgresServer extends Server {
     @Override
     Map<String, SqlType> columns(String table) throws SQLException {
         Map<String, SqlType> columns = new LinkedHashMap<>();
-        session.query(row -> columns.put(row.getString(1), SqlType.of(row.getString(2), row.getBoolean(3))), COLUMNS, table);
+        session.query(
+                row -> columns.put(row.getString(1), SqlType.of(row.getString(2), row.getBoolean(3))), COLUMNS, table);
         return columns;
     }
 
@@ -104,9 +105,11 @@ final class PostgresServer extends Server {
                 + " WHERE c.oid = to_regclass(" + literal(table) + "))");
         run("ROLLBACK TO trial");
         if (published) {
-            throw new IllegalPlan("A publication would include the new table " + table + ", and subscribers that lack it"
-                    + " would stop. Run this on each subscriber and then here: CREATE TABLE " + table + " (" + definition
-                    + "). Then refresh the subscriptions.");
+            throw new IllegalPlan(
+                    "A publication would include the new table " + table + ", and subscribers that lack it"
+                            + " would stop. Run this on each subscriber and then here: CREATE TABLE " + table + " ("
+                            + definition
+                            + "). Then refresh the subscriptions.");
         }
     }
 
@@ -257,7 +260,8 @@ final class PostgresServer extends Server {
             create(load.table(), load.change().definition());
         }
         if (!load.appends()) {
-            run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", " + literal(load.table()) + "::regclass::oid::int)");
+            run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", " + literal(load.table())
+                    + "::regclass::oid::int)");
         }
     }
 
@@ -276,7 +280,8 @@ final class PostgresServer extends Server {
         return List.of(
                 assignments.isEmpty()
                         ? load.insertMissing(source)
-                        : "WITH rondo_updated AS (UPDATE " + load.table() + " AS rondo_old SET " + assignments + " FROM "
+                        : "WITH rondo_updated AS (UPDATE " + load.table() + " AS rondo_old SET " + assignments
+                                + " FROM "
                                 + source + " WHERE " + load.sameKey() + " RETURNING 1) " + load.insertMissing(source)
                                 + " AND (SELECT count(*) FROM rondo_updated) >= 0");
     }
@@ -327,9 +332,7 @@ final class PostgresServer extends Server {
 
     private List<Branch> prepared(String marker) throws SQLException {
         String prefix = gidPrefix(marker);
-        return session
-                .texts("SELECT gid FROM pg_prepared_xacts WHERE database = current_database()")
-                .stream()
+        return session.texts("SELECT gid FROM pg_prepared_xacts WHERE database = current_database()").stream()
                 .filter(gid -> gid.startsWith(prefix))
                 .map(gid -> Base64.getDecoder().decode(gid.substring(prefix.length())))
                 .map(call -> new Branch(marker, ByteBuffer.wrap(call).getLong()))

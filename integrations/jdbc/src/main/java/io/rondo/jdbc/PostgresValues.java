@@ -94,7 +94,10 @@ final class PostgresValues {
             StringJoiner array = new StringJoiner(column.name().equals("box") ? ";" : ",", "{", "}");
             for (Object each : list.elements(value)) {
                 String text = each == null ? "NULL" : ScalarType.format(element.apply(each));
-                array.add(each == null || nested ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+                array.add(
+                        each == null || nested
+                                ? text
+                                : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
             }
             return array.toString();
         };
@@ -112,7 +115,8 @@ final class PostgresValues {
         return switch (column.kind()) {
             case "smallint", "integer", "bigint" -> value -> ExactValues.whole(value, column);
             case "numeric" ->
-                value -> ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column);
+                value ->
+                        ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column);
             case "real" -> value -> ExactValues.single(value, column);
             case "double" -> value -> ExactValues.wide(value, column);
             case "money" -> money(column, server);
@@ -151,7 +155,8 @@ final class PostgresValues {
 
     /** The server's locale gives the digits and the decimal mark. In some, a point would separate thousands. */
     private static UnaryOperator<Object> money(SqlType column, Server server) throws SQLException {
-        List<String> sample = server.rows("SELECT scale(1::money::numeric), 1.5::money").get(0);
+        List<String> sample =
+                server.rows("SELECT scale(1::money::numeric), 1.5::money").get(0);
         int scale = Integer.parseInt(sample.get(0));
         String mark = scale == 0 ? "." : sample.get(1).replaceAll("(?s)^[^1]*1|5.*", "");
         return value -> value instanceof String && ExactValues.number(value) == null
@@ -201,7 +206,9 @@ final class PostgresValues {
             return INFINITIES.get(value);
         }
         LocalDateTime time = ExactTimes.utc(value, column);
-        return time == null ? ExactTimes.text(value, 0, false, column) : withEra(ExactTimes.date(time, value, column), "");
+        return time == null
+                ? ExactTimes.text(value, 0, false, column)
+                : withEra(ExactTimes.date(time, value, column), "");
     }
 
     private static Object timestamp(Object value, int digits, boolean zoned, SqlType column) {

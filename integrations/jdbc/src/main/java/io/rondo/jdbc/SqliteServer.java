@@ -191,7 +191,8 @@ final class SqliteServer extends Server {
     @Override
     void enter(Load load) throws SQLException {
         if (!load.change().definition().isEmpty()) {
-            run("CREATE TABLE IF NOT EXISTS " + load.table() + " (" + load.change().definition() + ")");
+            run("CREATE TABLE IF NOT EXISTS " + load.table() + " ("
+                    + load.change().definition() + ")");
         }
     }
 
@@ -229,8 +230,9 @@ final class SqliteServer extends Server {
         try (Statement select = session.connection().createStatement();
                 PreparedStatement update = session.connection()
                         .prepareStatement("UPDATE rondo_sums SET " + column + " = ? WHERE rowid = ?")) {
-            ResultSet pairs = select.executeQuery("SELECT rondo_new.rowid, rondo_old." + column + ", rondo_new." + column
-                    + " FROM rondo_sums AS rondo_new CROSS JOIN " + load.table() + " AS rondo_old ON " + load.sameKey());
+            ResultSet pairs = select.executeQuery("SELECT rondo_new.rowid, rondo_old." + column + ", rondo_new."
+                    + column + " FROM rondo_sums AS rondo_new CROSS JOIN " + load.table() + " AS rondo_old ON "
+                    + load.sameKey());
             long previous = 0;
             while (pairs.next()) {
                 if (pairs.getLong(1) == previous) {
@@ -243,7 +245,10 @@ final class SqliteServer extends Server {
                 update.execute();
             }
         } catch (BadValue e) {
-            throw new IllegalPlan("A sum for " + load.table() + " cannot be written: " + e.in(column).getMessage() + ".", e);
+            throw new IllegalPlan(
+                    "A sum for " + load.table() + " cannot be written: "
+                            + e.in(column).getMessage() + ".",
+                    e);
         }
     }
 

@@ -54,9 +54,10 @@ final class SqliteValues {
             case "real" -> value -> real(value, column);
             case "text" -> ExactValues::text;
             case "num" -> value -> numeric(value, column);
-            default -> value -> value instanceof BigDecimal || value instanceof BigInteger || value instanceof String
-                    ? ExactValues.text(value)
-                    : numeric(value, column);
+            default ->
+                value -> value instanceof BigDecimal || value instanceof BigInteger || value instanceof String
+                        ? ExactValues.text(value)
+                        : numeric(value, column);
         };
     }
 

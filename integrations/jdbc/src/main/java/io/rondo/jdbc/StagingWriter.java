@@ -63,11 +63,14 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
         List<EncodedColumn> columns = new ArrayList<>();
         for (StagingTable.Column column : staging.columns(server)) {
             RowType.Field field = staging.type().fields().get(column.field());
-            columns.add(new EncodedColumn(column.field(), column.quoted(), server.encoder(column.type(), field.type())));
+            columns.add(
+                    new EncodedColumn(column.field(), column.quoted(), server.encoder(column.type(), field.type())));
         }
         return new Layout(
                 columns,
-                server.newBatch(staging.name(), columns.stream().map(EncodedColumn::quoted).toList()));
+                server.newBatch(
+                        staging.name(),
+                        columns.stream().map(EncodedColumn::quoted).toList()));
     }
 
     @Override

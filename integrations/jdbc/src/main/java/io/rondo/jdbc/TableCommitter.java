@@ -172,7 +172,8 @@ final class TableCommitter implements Committer {
 
     /** All jobs take their locks in one order. */
     private static void enter(Server server, List<Load> loads) throws SQLException {
-        for (Load load : loads.stream().sorted(Comparator.comparing(Load::table)).toList()) {
+        for (Load load :
+                loads.stream().sorted(Comparator.comparing(Load::table)).toList()) {
             server.enter(load);
         }
     }
@@ -252,7 +253,8 @@ final class TableCommitter implements Committer {
         }
         List<Load> loads = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
-            loads.add(new Load(server, tables.get(i), given.digest().isEmpty() ? Change.APPEND : changes.get(i), stored));
+            loads.add(
+                    new Load(server, tables.get(i), given.digest().isEmpty() ? Change.APPEND : changes.get(i), stored));
         }
         return loads;
     }

@@ -179,14 +179,16 @@ class DatabaseMatrixTest {
                 thread.setContextClassLoader(StruckDriver.loader(directory));
                 for (StruckCommit.Mode mode : StruckCommit.Mode.values()) {
                     int statements = new StruckCommit(databases, schema, mode, StruckCommit.Fault.KILLED, -1).run();
-                    report.append("| " + kind.title + " | " + mode.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                    report.append("| " + kind.title + " | "
+                            + mode.name().toLowerCase(Locale.ROOT).replace('_', ' '));
                     for (StruckCommit.Fault fault : StruckCommit.Fault.values()) {
                         int steps = kind == WrittenDatabases.Kind.SQLITE ? 0 : StruckCommit.STEPS;
                         int points = fault == StruckCommit.Fault.SERVER_KILLED ? steps : statements;
                         for (int point = 0; point < points; point++) {
                             if (random.nextInt(oneIn) == 0) {
                                 StruckCommit commit = new StruckCommit(databases, schema, mode, fault, point);
-                                assertDoesNotThrow(commit::run, kind + " " + mode + " " + fault + " " + point + ", seed " + seed);
+                                assertDoesNotThrow(
+                                        commit::run, kind + " " + mode + " " + fault + " " + point + ", seed " + seed);
                                 cases++;
                             }
                         }

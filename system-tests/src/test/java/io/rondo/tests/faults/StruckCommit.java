@@ -70,7 +70,8 @@ final class StruckCommit {
     static final int STEPS = Step.values().length;
 
     private static final String BEFORE = "1:10 2:20";
-    private static final Pattern CHANGES_NOTHING = Pattern.compile("(SELECT|SHOW|PRAGMA|EXPLAIN|SET|WITH REC|XA REC).*", Pattern.DOTALL);
+    private static final Pattern CHANGES_NOTHING =
+            Pattern.compile("(SELECT|SHOW|PRAGMA|EXPLAIN|SET|WITH REC|XA REC).*", Pattern.DOTALL);
 
     record Row(long id, long amount) {}
 

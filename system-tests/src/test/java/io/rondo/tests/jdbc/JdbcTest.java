@@ -346,12 +346,15 @@ class JdbcTest {
     void aCommitThatAnEarlierReleaseHasPreparedIsFinished() throws Exception {
         String name = "job sales of " + server.address();
         String id = "rondo_"
-                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
+                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                        .toString()
+                        .replace("-", "");
         sql("CREATE TABLE rondo_commits (id text PRIMARY KEY, job text NOT NULL, state text NOT NULL,"
                 + " latest_call bigint NOT NULL, receipts text[], ended timestamptz);"
                 + "INSERT INTO rondo_commits VALUES ('" + id + "', 'job', 'open', 2, '{" + id + " 1 1}');"
                 + "CREATE TABLE " + id + " AS SELECT 1::bigint AS rondo_attempt, 7::bigint AS id, 'NL' AS country");
-        String gid = "1383034468_" + Base64.getEncoder().encodeToString(id.getBytes(StandardCharsets.UTF_8)) + "_AAAAAAAAAAI=";
+        String gid = "1383034468_" + Base64.getEncoder().encodeToString(id.getBytes(StandardCharsets.UTF_8))
+                + "_AAAAAAAAAAI=";
         String work = "BEGIN; UPDATE rondo_commits SET state = 'published'; INSERT INTO sales VALUES (7, 'NL');"
                 + " PREPARE TRANSACTION '" + gid + "'";
         sql(work);

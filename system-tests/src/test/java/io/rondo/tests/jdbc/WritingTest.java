@@ -145,7 +145,8 @@ class WritingTest {
     }
 
     private void assertSales(String... rows) {
-        assertEquals(List.of(rows), schema.sql("SELECT concat_ws(' ', id, country, amount, note) FROM sales ORDER BY id"));
+        assertEquals(
+                List.of(rows), schema.sql("SELECT concat_ws(' ', id, country, amount, note) FROM sales ORDER BY id"));
     }
 
     private static String assertRefused(String pattern, Executable call) {
@@ -199,8 +200,12 @@ class WritingTest {
     void aModeThatCannotWorkIsRefusedWhenTheProgramIsDefined() {
         Jdbc shop = Jdbc.database("jdbc:sqlite:unused.db");
         assertRefused("Choose among id, country", () -> shop.table("t", Sale.class, WriteMode.upsert("key")));
-        assertRefused("cannot add", () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("country")));
-        assertRefused("cannot add", () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("id")));
+        assertRefused(
+                "cannot add",
+                () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("country")));
+        assertRefused(
+                "cannot add",
+                () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("id")));
         assertRefused("Only an upsert", () -> APPEND.adding("amount"));
         assertRefused("not to jdbc:h2", () -> Jdbc.database("jdbc:h2:mem:").table("t", Sale.class));
     }
@@ -210,17 +215,20 @@ class WritingTest {
     void aCreatedTableKeepsExactTotalsAndComesOnlyWithGoodRows(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         String table = Jdbc.database(schema.url()).quoted("To\"ta`ls? {x}");
-        WriteMode totals = WriteMode.upsert("country").adding("orders", "amount").creatingTable();
+        WriteMode totals =
+                WriteMode.upsert("country").adding("orders", "amount").creatingTable();
         Total small = new Total("nl", 1, new BigDecimal("0.1"));
         assertRefused("same key", () -> write(table, Total.class, totals, List.of(small, small)));
         assertThrows(IllegalStateException.class, () -> schema.sql("SELECT * FROM " + table));
         write(table, Total.class, totals, List.of(small, new Total("NL", 1, null), new Total("nl ", 1, null)));
         write(table, Total.class, totals, List.of(new Total("nl", 2, new BigDecimal("12345678901234567.2"))));
         assertEquals(List.of("3"), schema.sql("SELECT count(*) FROM " + table));
-        String total = schema.sql("SELECT amount FROM " + table + " WHERE orders = 3").get(0);
+        String total =
+                schema.sql("SELECT amount FROM " + table + " WHERE orders = 3").get(0);
         assertEquals(new BigDecimal("12345678901234567.3"), new BigDecimal(total).stripTrailingZeros());
         assertRefused(
-                "range|64 bits", () -> write(table, Total.class, totals, List.of(new Total("nl", Long.MAX_VALUE, null))));
+                "range|64 bits",
+                () -> write(table, Total.class, totals, List.of(new Total("nl", Long.MAX_VALUE, null))));
     }
 
     /** The job also reads the database that it writes, which SQLite's locks must allow. */
@@ -249,7 +257,11 @@ class WritingTest {
         use(kind);
         schema.sql("CREATE TABLE wide (id bigint, country text, amount int)");
         String text = "x".repeat(1000);
-        write("wide", Sale.class, APPEND, LongStream.range(0, 5000).mapToObj(id -> sale(id, text, 1)).toList());
+        write(
+                "wide",
+                Sale.class,
+                APPEND,
+                LongStream.range(0, 5000).mapToObj(id -> sale(id, text, 1)).toList());
         assertEquals(List.of("5000 12497500"), schema.sql("SELECT concat_ws(' ', count(*), sum(id)) FROM wide"));
     }
 
@@ -349,7 +361,8 @@ class WritingTest {
     @Test
     void aPlainAppendToPostgresIsCheckedWithoutWritingAllRowsTwice() throws Exception {
         use(Kind.POSTGRES);
-        List<Sale> rows = LongStream.range(3, 2000).mapToObj(id -> sale(id, "NL", 1)).toList();
+        List<Sale> rows =
+                LongStream.range(3, 2000).mapToObj(id -> sale(id, "NL", 1)).toList();
         try (Job<Sale> job = job(APPEND)) {
             job.prepare(rows);
             assertEquals(List.of("8192"), schema.sql("SELECT pg_relation_size('sales')"));
@@ -429,7 +442,8 @@ class WritingTest {
                     + " UNION ALL SELECT name FROM pg_prepared_statements"
                     + " UNION ALL SELECT objid::text FROM pg_locks WHERE locktype = 'advisory'";
             List<String> before = schema.sql(state);
-            try (Job<Sale> job = new Job<>(Jdbc.database(pool.url()).table("sales", Sale.class, WriteMode.upsert("id")))) {
+            try (Job<Sale> job =
+                    new Job<>(Jdbc.database(pool.url()).table("sales", Sale.class, WriteMode.upsert("id")))) {
                 job.prepare(List.of(sale(1, "NL", 1))).publish();
             }
             assertEquals(before, schema.sql(state));

@@ -145,11 +145,12 @@ public final class WrittenDatabases implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("try")
     public void close() throws IOException {
         try (Postgres first = plain;
                 Postgres second = preparing;
                 MariaDb third = mariaDb) {
-            schemas = 0;
+            // Closes those that were started.
         }
     }
 }
