@@ -314,6 +314,17 @@ class TableReadingTest {
     }
 
     @Test
+    void doesNotSkipFilesThatAreOlderThanAColumnWithADefault() throws Exception {
+        record Ranked(int rank) {}
+        create(ITEMS, 3);
+        table.newAppend().appendFile(files.data(items(1, 2)).withMetrics(ids(1, 1, 1)).build()).commit();
+        table.updateSchema().addColumn("rank", Types.IntegerType.get(), Literal.of(3)).commit();
+        for (Where condition : List.of(Where.equalTo("rank", 3), Where.isNotNull("rank"), Where.atMost("rank", 1L << 30))) {
+            assertEquals(List.of(new Ranked(3)), rows(subject.scan().where(condition).read(Ranked.class)));
+        }
+    }
+
+    @Test
     void refusesWhatItCannotRead() throws Exception {
         record Missing(long number) {}
         record Listed(List<Long> id) {}

@@ -1,7 +1,6 @@
 package io.rondo.iceberg.catalog;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
@@ -45,7 +44,10 @@ record TableFile(StorageIo files, String location, long length) implements Input
         return new NotFoundException("The table's file %s is missing.", location);
     }
 
-    /** The library repeats a read of metadata for over a minute after any exception but one, so refusals take that. */
+    /**
+     * The library repeats a read of metadata twenty times after any exception but {@link NotFoundException}. Storages
+     * have tried for long enough, so their failures become its cause.
+     */
     @Override
     public SeekableInputStream newStream() {
         try {
@@ -55,10 +57,8 @@ record TableFile(StorageIo files, String location, long length) implements Input
         } catch (AccessDeniedException e) {
             throw new NotFoundException(
                     new IllegalPlan("The table's file " + location + " may not be read."), "denied");
-        } catch (RondoException e) {
-            throw e.kind() == ErrorKind.USER ? new NotFoundException(e, "%s", e.getMessage()) : e;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (RondoException | IOException e) {
+            throw new NotFoundException(e, "%s", e.getMessage());
         }
     }
 

@@ -173,8 +173,9 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         return URI.create("http://" + HOST + ":" + port);
     }
 
-    /** The URI of SeaweedFS's REST catalog of Iceberg tables. */
-    public String catalog() {
+    /** Readies SeaweedFS's REST catalog, which keeps its Iceberg tables in the bucket {@code warehouse}; returns its URI. */
+    public String newCatalog() {
+        succeed("PUT", "/buckets", Map.of(), "{\"name\":\"warehouse\"}".getBytes(UTF_8));
         return "http://" + HOST + ":" + catalogPort;
     }
 

@@ -1,0 +1,113 @@
+package io.rondo.iceberg;
+
+import static io.rondo.iceberg.TableReadingTest.ITEMS;
+import static io.rondo.iceberg.TableReadingTest.NAME;
+import static io.rondo.iceberg.TableReadingTest.items;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.api.local.TestJob;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.iceberg.TableReadingTest.Item;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.junit.MiniClusterTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.Table;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole jobs that read tables on a cluster. */
+@MiniClusterTest(shared = true)
+class TableJobsTest {
+    @TempDir
+    Path directory;
+
+    /** Has names that are no numbers. */
+    record Numbered(long id, int name) {}
+
+    static final class Ids implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            IcebergTable table = new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
+            plan.read(table.read(Numbered.class)).map(Numbered::id).write(Text.values(args.get(2)));
+        }
+    }
+
+    static final class NewIds implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            IcebergTable table = new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
+            plan.read(table.scan().incremental(args.get(3)).read(Item.class))
+                    .map(Item::id)
+                    .write(Text.values(args.get(2)));
+        }
+    }
+
+    static List<Long> ids(Path output) throws IOException {
+        List<Long> ids = new ArrayList<>();
+        try (Stream<Path> files = Files.list(output)) {
+            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("part")).toList()) {
+                Files.readAllLines(file).forEach(line -> ids.add(Long.valueOf(line)));
+            }
+        }
+        return ids.stream().sorted().toList();
+    }
+
+    @Test
+    void batchesHaveOnlyTheUsedColumnsOfATableInTheStore(MiniCluster cluster) throws Exception {
+        TestCatalog address = new TestCatalog(TestCatalog.sqlite(directory).uri(), "rondo:/" + directory.getFileName());
+        try (OpenCatalog catalog = address.open(cluster.storages()::of)) {
+            Table table = catalog.catalog().createTable(NAME, ITEMS);
+            ForeignFiles files = new ForeignFiles(table);
+            DataFile file = files.data(items(0, 3000)).build();
+            table.newAppend().appendFile(file).commit();
+            table.newRowDelta().addDeletes(files.deletes(Map.of(file, LongStream.range(5, 2999))).build()).commit();
+        }
+        Path out = directory.resolve("out");
+        cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri())
+                .setting("rondo.batch-threshold", 0)
+                .setting("rondo.split-size", "16k"));
+        assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 2999L), ids(out));
+    }
+
+    @Test
+    void eachRunReadsWhatWasAppendedSinceTheLast(MiniCluster cluster) throws Exception {
+        TestCatalog address = TestCatalog.sqlite(directory);
+        try (OpenCatalog catalog = address.open()) {
+            Table table = catalog.catalog().createTable(NAME, ITEMS);
+            for (long day = 0; day < 2; day++) {
+                new ForeignFiles(table).append(items(day, day + 1));
+                cluster.run(newIds(address, "out" + day));
+                assertEquals(List.of(day), ids(directory.resolve("out" + day)));
+            }
+            table.newReplacePartitions().addFile(new ForeignFiles(table).data(items(0, 1)).build()).commit();
+        }
+        RondoException refusal = assertThrows(RondoException.class, () -> cluster.submit(newIds(address, "out")));
+        assertEquals(ErrorKind.USER, refusal.kind());
+        assertTrue(refusal.getMessage().contains("only appends"), refusal.getMessage());
+    }
+
+    private TestJob newIds(TestCatalog address, String output) {
+        return TestJob.of(
+                NewIds.class,
+                address.uri(),
+                address.warehouse(),
+                directory.resolve(output).toUri(),
+                directory.resolve("position").toUri());
+    }
+}
