@@ -51,7 +51,8 @@ record ForeignFiles(Table table) {
 
     FileMetadata.Builder deletes(Map<DataFile, LongStream> positions) throws Exception {
         List<Delete> rows = positions.entrySet().stream()
-                .flatMap(file -> file.getValue().mapToObj(row -> new Delete(file.getKey().location(), row)))
+                .flatMap(file ->
+                        file.getValue().mapToObj(row -> new Delete(file.getKey().location(), row)))
                 .toList();
         DataFile file = dataWithoutIds(rows).build();
         return FileMetadata.deleteFileBuilder(table.spec())
@@ -64,9 +65,13 @@ record ForeignFiles(Table table) {
     /** All in one file. */
     List<DeleteFile> vectors(Map<DataFile, LongStream> positions) throws IOException {
         BaseDVFileWriter writer = new BaseDVFileWriter(
-                OutputFileFactory.builderFor(table, 1, 1).format(FileFormat.PUFFIN).build(), path -> null);
+                OutputFileFactory.builderFor(table, 1, 1)
+                        .format(FileFormat.PUFFIN)
+                        .build(),
+                path -> null);
         try (writer) {
-            positions.forEach((file, rows) -> rows.forEach(row -> writer.delete(file.location(), row, table.spec(), null)));
+            positions.forEach(
+                    (file, rows) -> rows.forEach(row -> writer.delete(file.location(), row, table.spec(), null)));
         }
         return writer.result().deleteFiles();
     }
@@ -114,7 +119,10 @@ record ForeignFiles(Table table) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(file, 0, start);
         Util.writeFileMetaData(footer, out);
-        out.write(ByteBuffer.allocate(4).order(ByteOrder.LITTLE_ENDIAN).putInt(out.size() - start).array());
+        out.write(ByteBuffer.allocate(4)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(out.size() - start)
+                .array());
         out.write(file, file.length - 4, 4);
         return out.toByteArray();
     }

@@ -43,7 +43,8 @@ class TableJobsTest {
     static final class Ids implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            IcebergTable table = new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
+            IcebergTable table =
+                    new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
             plan.read(table.read(Numbered.class)).map(Numbered::id).write(Text.values(args.get(2)));
         }
     }
@@ -51,7 +52,8 @@ class TableJobsTest {
     static final class NewIds implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            IcebergTable table = new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
+            IcebergTable table =
+                    new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
             plan.read(table.scan().incremental(args.get(3)).read(Item.class))
                     .map(Item::id)
                     .write(Text.values(args.get(2)));
@@ -61,7 +63,8 @@ class TableJobsTest {
     static List<Long> ids(Path output) throws IOException {
         List<Long> ids = new ArrayList<>();
         try (Stream<Path> files = Files.list(output)) {
-            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("part")).toList()) {
+            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("part"))
+                    .toList()) {
                 Files.readAllLines(file).forEach(line -> ids.add(Long.valueOf(line)));
             }
         }
@@ -76,7 +79,10 @@ class TableJobsTest {
             ForeignFiles files = new ForeignFiles(table);
             DataFile file = files.data(items(0, 3000)).build();
             table.newAppend().appendFile(file).commit();
-            table.newRowDelta().addDeletes(files.deletes(Map.of(file, LongStream.range(5, 2999))).build()).commit();
+            table.newRowDelta()
+                    .addDeletes(files.deletes(Map.of(file, LongStream.range(5, 2999)))
+                            .build())
+                    .commit();
         }
         Path out = directory.resolve("out");
         cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri())
@@ -95,7 +101,9 @@ class TableJobsTest {
                 cluster.run(newIds(address, "out" + day));
                 assertEquals(List.of(day), ids(directory.resolve("out" + day)));
             }
-            table.newReplacePartitions().addFile(new ForeignFiles(table).data(items(0, 1)).build()).commit();
+            table.newReplacePartitions()
+                    .addFile(new ForeignFiles(table).data(items(0, 1)).build())
+                    .commit();
         }
         RondoException refusal = assertThrows(RondoException.class, () -> cluster.submit(newIds(address, "out")));
         assertEquals(ErrorKind.USER, refusal.kind());

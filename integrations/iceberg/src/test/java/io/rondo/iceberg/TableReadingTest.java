@@ -132,8 +132,14 @@ class TableReadingTest {
         assertEquals(List.of(), rows(subject.read(Item.class)));
         long first = files.append(items(0, 2));
         Instant then = Instant.ofEpochMilli(table.currentSnapshot().timestampMillis());
-        table.manageSnapshots().createTag("one", first).createBranch("side", first).commit();
-        table.newAppend().appendFile(files.data(items(7, 8)).build()).toBranch("side").commit();
+        table.manageSnapshots()
+                .createTag("one", first)
+                .createBranch("side", first)
+                .commit();
+        table.newAppend()
+                .appendFile(files.data(items(7, 8)).build())
+                .toBranch("side")
+                .commit();
         files.append(items(2, 4));
 
         assertEquals(items(0, 4), rows(subject.read(Item.class)));
@@ -146,7 +152,9 @@ class TableReadingTest {
                 rows(subject.scan().branch("side").read(Id.class)));
         refused("no snapshot 5", () -> rows(subject.scan().snapshot(5).read(Id.class)));
         refused("no tag side. It has one", () -> rows(subject.scan().tag("side").read(Id.class)));
-        refused("no snapshot as old", () -> rows(subject.scan().asOf(Instant.MIN).read(Id.class)));
+        refused(
+                "no snapshot as old",
+                () -> rows(subject.scan().asOf(Instant.MIN).read(Id.class)));
         refused("cannot read both", () -> subject.scan().tag("one").snapshot(first));
     }
 
@@ -189,22 +197,44 @@ class TableReadingTest {
     void aDeletedRowNeedNotFitTheRecord() throws Exception {
         record Numbered(int name) {}
         create(ITEMS, 2);
-        DataFile file = files.data(List.of(new Item(0, "x"), new Item(1, null), new Item(2, "7"))).build();
+        DataFile file = files.data(List.of(new Item(0, "x"), new Item(1, null), new Item(2, "7")))
+                .build();
         table.newAppend().appendFile(file).commit();
-        table.newRowDelta().addDeletes(files.deletes(Map.of(file, LongStream.of(0, 1))).build()).commit();
+        table.newRowDelta()
+                .addDeletes(files.deletes(Map.of(file, LongStream.of(0, 1))).build())
+                .commit();
         assertEquals(List.of(new Numbered(7)), rows(subject.read(Numbered.class)));
-        assertEquals(List.of(new Numbered(7)), rows(subject.scan().where(Where.atLeast("name", 0)).read(Numbered.class)));
+        assertEquals(
+                List.of(new Numbered(7)),
+                rows(subject.scan().where(Where.atLeast("name", 0)).read(Numbered.class)));
     }
 
     record OldPart(int a, String b) {}
 
-    record Old(int id, String x, String y, float f, @Decimal(precision = 9, scale = 2) BigDecimal d, OldPart s,
-            List<OldPart> l, Map<String, OldPart> m) {}
+    record Old(
+            int id,
+            String x,
+            String y,
+            float f,
+            @Decimal(precision = 9, scale = 2) BigDecimal d,
+            OldPart s,
+            List<OldPart> l,
+            Map<String, OldPart> m) {}
 
     record Part(long renamed, String b, Integer added) {}
 
-    record New(long id, String x, String y, double f, BigDecimal d, Part t, List<Part> l, Map<String, Part> m,
-            LocalDate day, byte[] bytes, @Column(optional = true) String name) {}
+    record New(
+            long id,
+            String x,
+            String y,
+            double f,
+            BigDecimal d,
+            Part t,
+            List<Part> l,
+            Map<String, Part> m,
+            LocalDate day,
+            byte[] bytes,
+            @Column(optional = true) String name) {}
 
     private static Types.StructType part(int id) {
         return Types.StructType.of(
@@ -229,7 +259,9 @@ class TableReadingTest {
         List<Old> old = List.of(
                 new Old(1, "was x", "was y", 0.1f, new BigDecimal("1.50"), part, List.of(part), Map.of("k", part)),
                 new Old(2, null, null, 0, null, null, null, null));
-        table.newAppend().appendFile((ids ? files.data(old) : files.dataWithoutIds(old)).build()).commit();
+        table.newAppend()
+                .appendFile((ids ? files.data(old) : files.dataWithoutIds(old)).build())
+                .commit();
         String mapping = NameMappingParser.toJson(MappingUtil.create(table.schema()));
         table.updateSchema().renameColumn("x", "z").renameColumn("y", "x").commit();
         var change = table.updateSchema()
@@ -248,9 +280,12 @@ class TableReadingTest {
         change.commit();
         table.updateSchema().renameColumn("s", "t").commit();
         if (!ids) {
-            String message = assertThrows(UnreadableInput.class, () -> rows(subject.read(New.class))).getMessage();
+            String message = assertThrows(UnreadableInput.class, () -> rows(subject.read(New.class)))
+                    .getMessage();
             assertTrue(message.contains("no ids"), message);
-            table.updateProperties().set(TableProperties.DEFAULT_NAME_MAPPING, mapping).commit();
+            table.updateProperties()
+                    .set(TableProperties.DEFAULT_NAME_MAPPING, mapping)
+                    .commit();
         }
 
         List<New> read = rows(subject.read(New.class));
@@ -258,15 +293,34 @@ class TableReadingTest {
         LocalDate day = LocalDate.of(2024, 2, 29);
         assertEquals(
                 List.of(
-                        new New(1, "was y", "was x", (double) 0.1f, new BigDecimal("1.50"), now, List.of(now), Map.of("k", now), day, read.get(0).bytes, null),
+                        new New(
+                                1,
+                                "was y",
+                                "was x",
+                                (double) 0.1f,
+                                new BigDecimal("1.50"),
+                                now,
+                                List.of(now),
+                                Map.of("k", now),
+                                day,
+                                read.get(0).bytes,
+                                null),
                         new New(2, null, null, 0, null, null, null, null, day, read.get(1).bytes, null)),
                 read);
         assertEquals(7, read.get(1).bytes[0]);
         assertNotSame(read.get(0).bytes, read.get(1).bytes);
-        assertEquals(2, rows(subject.scan().where(Where.equalTo("day", day)).read(New.class)).size());
-        assertEquals(1, rows(subject.scan().where(Where.equalTo("y", "was x")).read(New.class)).size());
+        assertEquals(
+                2,
+                rows(subject.scan().where(Where.equalTo("day", day)).read(New.class))
+                        .size());
+        assertEquals(
+                1,
+                rows(subject.scan().where(Where.equalTo("y", "was x")).read(New.class))
+                        .size());
         IcebergScan before = subject.scan().snapshot(table.currentSnapshot().snapshotId());
-        assertEquals(old.subList(0, 1), rows(before.where(Where.equalTo("x", "was x")).read(Old.class)));
+        assertEquals(
+                old.subList(0, 1),
+                rows(before.where(Where.equalTo("x", "was x")).read(Old.class)));
     }
 
     private static Metrics ids(long rows, long least, long greatest) {
@@ -297,7 +351,8 @@ class TableReadingTest {
                 List.of(new Item(10, "b"), new Item(21, null)),
                 where(Where.in("id", List.of(21)).or(Where.greaterThan("id", 1).and(Where.lessThan("id", 11)))));
         assertEquals(List.of(), where(Where.in("id", Collections.emptyList()).and(Where.atLeast("id", 10))));
-        String message = assertThrows(UnreadableInput.class, () -> where(Where.ALL)).getMessage();
+        String message =
+                assertThrows(UnreadableInput.class, () -> where(Where.ALL)).getMessage();
         assertTrue(message.contains("is missing"), message);
     }
 
@@ -309,18 +364,29 @@ class TableReadingTest {
     void doesNotSkipByAnOrderThatIsNotTheRecords() throws Exception {
         record Text(String id) {}
         create(ITEMS, 2);
-        table.newAppend().appendFile(files.data(items(10, 11)).withMetrics(ids(1, 10, 10)).build()).commit();
-        assertEquals(List.of(new Text("10")), rows(subject.scan().where(Where.lessThan("id", "9")).read(Text.class)));
+        table.newAppend()
+                .appendFile(
+                        files.data(items(10, 11)).withMetrics(ids(1, 10, 10)).build())
+                .commit();
+        assertEquals(
+                List.of(new Text("10")),
+                rows(subject.scan().where(Where.lessThan("id", "9")).read(Text.class)));
     }
 
     @Test
     void doesNotSkipFilesThatAreOlderThanAColumnWithADefault() throws Exception {
         record Ranked(int rank) {}
         create(ITEMS, 3);
-        table.newAppend().appendFile(files.data(items(1, 2)).withMetrics(ids(1, 1, 1)).build()).commit();
-        table.updateSchema().addColumn("rank", Types.IntegerType.get(), Literal.of(3)).commit();
-        for (Where condition : List.of(Where.equalTo("rank", 3), Where.isNotNull("rank"), Where.atMost("rank", 1L << 30))) {
-            assertEquals(List.of(new Ranked(3)), rows(subject.scan().where(condition).read(Ranked.class)));
+        table.newAppend()
+                .appendFile(files.data(items(1, 2)).withMetrics(ids(1, 1, 1)).build())
+                .commit();
+        table.updateSchema()
+                .addColumn("rank", Types.IntegerType.get(), Literal.of(3))
+                .commit();
+        for (Where condition :
+                List.of(Where.equalTo("rank", 3), Where.isNotNull("rank"), Where.atMost("rank", 1L << 30))) {
+            assertEquals(
+                    List.of(new Ranked(3)), rows(subject.scan().where(condition).read(Ranked.class)));
         }
     }
 
@@ -341,15 +407,21 @@ class TableReadingTest {
         refused("metadata", () -> rows(address.iceberg().table("db.t.files").read(Id.class)));
 
         table.newRowDelta()
-                .addDeletes(files.deletes(Map.of(files.data(items(0, 1)).build(), LongStream.of(0))).ofEqualityDeletes(1).build())
+                .addDeletes(files.deletes(Map.of(files.data(items(0, 1)).build(), LongStream.of(0)))
+                        .ofEqualityDeletes(1)
+                        .build())
                 .commit();
         refused("equality deletes", () -> rows(subject.read(Item.class)));
         table.manageSnapshots().rollbackTo(good).commit();
-        table.newAppend().appendFile(files.data(items(0, 1)).withFormat(FileFormat.ORC).build()).commit();
+        table.newAppend()
+                .appendFile(files.data(items(0, 1)).withFormat(FileFormat.ORC).build())
+                .commit();
         refused("format ORC", () -> rows(subject.read(Item.class)));
         table.manageSnapshots().rollbackTo(good).commit();
         table.newAppend()
-                .appendFile(files.data(items(0, 1)).withEncryptionKeyMetadata(ByteBuffer.allocate(4)).build())
+                .appendFile(files.data(items(0, 1))
+                        .withEncryptionKeyMetadata(ByteBuffer.allocate(4))
+                        .build())
                 .commit();
         refused("encrypted", () -> rows(subject.read(Item.class)));
     }
@@ -361,11 +433,21 @@ class TableReadingTest {
         Iceberg lake = address.iceberg();
         refused("no such table", () -> rows(lake.table("empty.t").read(Id.class)));
         refused("no namespace other", () -> rows(lake.table("other.t").read(Id.class)));
-        refused(".name(\"default\")", () -> rows(lake.name("spark").table("db.t").read(Id.class)));
+        refused(
+                ".name(\"default\")",
+                () -> rows(lake.name("spark").table("db.t").read(Id.class)));
         refused("NAMESPACE.TABLE", () -> lake.table("t"));
-        refused("--libjars", () -> rows(Iceberg.jdbc("jdbc:none:x", "w").table("db.t").read(Id.class)));
-        refused("holds no Iceberg catalog", () -> rows(Iceberg.jdbc("jdbc:sqlite::memory:", "w").table("db.t").read(Id.class)));
-        assertFalse(Iceberg.jdbc("jdbc:postgresql://db/x?password=sesame", "w").table("a.b").toString().contains("sesame"));
+        refused(
+                "--libjars",
+                () -> rows(Iceberg.jdbc("jdbc:none:x", "w").table("db.t").read(Id.class)));
+        refused(
+                "holds no Iceberg catalog",
+                () -> rows(
+                        Iceberg.jdbc("jdbc:sqlite::memory:", "w").table("db.t").read(Id.class)));
+        assertFalse(Iceberg.jdbc("jdbc:postgresql://db/x?password=sesame", "w")
+                .table("a.b")
+                .toString()
+                .contains("sesame"));
 
         files.append(items(0, 1));
         Files.delete(Path.of(table.currentSnapshot().manifestListLocation().substring("file://".length())));
@@ -377,7 +459,8 @@ class TableReadingTest {
         private Optional<String> position = Optional.empty();
 
         List<Item> next() throws Exception {
-            return next((IncrementalSource<Long, Item, ?>) subject.scan().incremental("position").read(Item.class));
+            return next((IncrementalSource<Long, Item, ?>)
+                    subject.scan().incremental("position").read(Item.class));
         }
 
         private <S extends Split> List<Item> next(IncrementalSource<Long, Item, S> source) throws Exception {
@@ -398,7 +481,10 @@ class TableReadingTest {
 
         DataFile small = files.data(items(2, 4)).build();
         table.newAppend().appendFile(small).commit();
-        table.newRewrite().deleteFile(small).addFile(files.data(items(2, 4)).build()).commit();
+        table.newRewrite()
+                .deleteFile(small)
+                .addFile(files.data(items(2, 4)).build())
+                .commit();
         files.append(items(4, 5));
         table.expireSnapshots().expireSnapshotId(first).expireOlderThan(0).commit();
         assertEquals(items(2, 5), runs.next());
