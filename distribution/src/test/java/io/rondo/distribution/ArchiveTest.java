@@ -148,6 +148,42 @@ class ArchiveTest {
         }
     }
 
+    /** Libraries given with --libjars share the job's loader, as those in a fat jar do. */
+    @Test
+    void aJobKeepsItsOwnIcebergAvroJacksonAndDriver() throws Exception {
+        Files.writeString(directory.resolve("home/Lake.java"), """
+                import io.rondo.api.*;
+
+                public class Lake implements Program {
+                    record Row(long id) {}
+
+                    public void define(Plan plan, Args args) {
+                        var table = io.rondo.iceberg.Iceberg.jdbc("jdbc:sqlite:lake.db", "lake").table("a.b");
+                        if (args.size() == 0) {
+                            plan.read(Range.of(3, 1)).mapWithKey((id, none) -> new Row(id))
+                                    .write(table.append(Row.class).creatingTable());
+                        } else {
+                            plan.read(table.read(Row.class)).write(Text.values(args.get(0)));
+                        }
+                        Object driver = java.util.ServiceLoader.load(java.sql.Driver.class).findFirst().get();
+                        for (Class<?> own : java.util.List.of(driver.getClass(), org.apache.iceberg.Table.class)) {
+                            if (own.getClassLoader() != Lake.class.getClassLoader()) {
+                                throw new IllegalPlan(own + " is not the job's");
+                            }
+                        }
+                    }
+                }
+                """);
+        assertPrints("Row[id=0]\nRow[id=1]\nRow[id=2]\n", """
+                mkdir libraries
+                cp '../my rondo'/lib/{iceberg/*,engine/avro-*,engine/jackson-*,drivers/sqlite-*}.jar libraries
+                jars=$(printf '%s,' libraries/*)
+                submit --libjars "${jars%,}" Lake.java
+                submit --libjars "${jars%,}" Lake.java rows
+                cat rows/part-*
+                """);
+    }
+
     @Test
     void hdfsIsLoadedForAPathInAProgramsCode() throws Exception {
         useHdfs("this-java", "");
