@@ -23,6 +23,10 @@ import io.rondo.engine.storage.LocalStorage;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.row.Decimal;
 import io.rondo.iceberg.Lake.Job;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.catalog.StorageIo;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -49,6 +53,7 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -362,6 +367,28 @@ class TableWritingTest {
                             .table("db.ids")
                             .overwrite(Id.class)
                             .creatingTable());
+            }
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aClusterWritesTablesInItsStore() throws Exception {
+        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
+            String uri = lake.address.uri();
+            cluster.run(Load.class, 1, uri, "rondo:/lake", "two tables");
+            cluster.run(Load.class, 1, uri, "rondo:/lake", "two tables");
+            assertThrows(JobFailed.class, () -> cluster.client().run(Load.class, uri, "rondo:/lake", "fail"));
+            try (OpenCatalog catalog = new TestCatalog(uri, "rondo:/lake").open(cluster.storages()::of)) {
+                Table table = catalog.catalog().loadTable(TableIdentifier.of("db", "t"));
+                List<DataFile> files = Lake.files(table, Expressions.alwaysTrue());
+                assertEquals(
+                        120, files.stream().mapToLong(DataFile::recordCount).sum());
+                assertEquals(
+                        files.stream().map(DataFile::location).sorted().toList(),
+                        StorageIo.of(table).listTree(table.location() + "/data").stream()
+                                .sorted()
+                                .toList());
             }
         }
     }
