@@ -44,18 +44,14 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
     }
 
     static <R> StagingWriter<R> open(Database database, StagingTable staging, Attempt attempt) throws Exception {
-        Link link = new Link(database);
-        try {
+        // The connection is given back until the first batch: a reducer may wait for maps that need it.
+        try (Link link = new Link(database)) {
             Layout layout = link.call(session -> {
                 try (Server server = Server.on(session, database.url(), attempt.job(), staging.name())) {
                     return layout(server, staging);
                 }
             });
             return new StagingWriter<>(link, database.url(), staging, attempt, layout);
-        } catch (Exception e) {
-            try (link) {
-                throw e;
-            }
         }
     }
 

@@ -596,6 +596,25 @@ class ReadingTest {
         assertEquals(upTo(ROWS), written(directory.resolve("out")));
     }
 
+    public static final class CopyWithinLimit implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Jdbc database = Jdbc.database(args.get(0)).maxConnections(1);
+            plan.read(database.rows("original", Row.class)).write(database.table("duplicate", Row.class));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneConnectionIsEnoughToCopyATable(Kind kind) throws Exception {
+        fill(kind, "original", 20_000);
+        sql(kind, "CREATE TABLE duplicate (n int PRIMARY KEY)");
+        try (Rondo rondo = Rondo.embedded()) {
+            rondo.run(CopyWithinLimit.class, DATABASES.url(kind));
+        }
+        assertEquals(List.of("20000"), DATABASES.client(kind, "SELECT count(*) FROM duplicate;"));
+    }
+
     /** Runs that each commit their position. */
     private static final class Runs {
         private final IncrementalSource<Long, Row, Split> source;
