@@ -1,5 +1,7 @@
 package io.rondo.iceberg;
 
+import static io.rondo.iceberg.TableReadingTest.ITEMS;
+import static io.rondo.iceberg.TableReadingTest.NAME;
 import static io.rondo.iceberg.TableReadingTest.items;
 import static io.rondo.iceberg.TableReadingTest.refused;
 import static io.rondo.iceberg.TableReadingTest.rows;
@@ -10,23 +12,32 @@ import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.Text;
 import io.rondo.api.local.TestJob;
 import io.rondo.iceberg.TableReadingTest.Item;
+import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import io.rondo.plan.storage.JobStorages;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.testing.s3.Endpoint;
+import io.rondo.testing.s3.ObjectServer;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs write and read tables of a JDBC catalog in PostgreSQL. */
+/** Tables of a JDBC catalog in PostgreSQL, and of SeaweedFS's REST catalog. */
 @Tag("process")
 @MiniClusterTest(shared = true)
 class RealCatalogsTest {
+    @TempDir
+    Path directory;
+
     private JobStorages.Use storages;
 
     static final class Appends implements Program {
@@ -37,6 +48,14 @@ class RealCatalogsTest {
             plan.read(Range.of(Long.parseLong(args.get(3)) - from, 1))
                     .mapWithKey((number, nothing) -> new Item(from + number, "n" + (from + number)))
                     .write(lake.table("db.t").append(Item.class).creatingTable("bucket(2, id)"));
+        }
+    }
+
+    static final class ReadsWithToken implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Iceberg lake = Iceberg.rest(args.get(0)).secret("token", () -> VendingFront.TOKEN);
+            plan.read(lake.table("db.t").read(Item.class)).map(Item::id).write(Text.values(args.get(1)));
         }
     }
 
@@ -66,10 +85,41 @@ class RealCatalogsTest {
             cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 3, 5));
             assertEquals(items(0, 5), read(lake, "db.t"));
             refused("no such table", () -> read(lake, "db.other"));
-            assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t"))
-                    .contains("guess"));
+            assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t")).contains("guess"));
             database.stop();
             refused("cannot be reached", () -> read(lake, "db.t"));
         }
+    }
+
+    @Test
+    void restWithTablesInABucket(MiniCluster cluster) throws Exception {
+        try (ObjectServer objects = new ObjectServer(ObjectServer.Kind.SEAWEEDFS)) {
+            Endpoint.Restore settings = objects.useInThisJvm();
+            try (settings) {
+                String uri = objects.newCatalog();
+                try (OpenCatalog catalog = new TestCatalog(uri, "unused").open(cluster.storages()::of)) {
+                    catalog.namespaces().createNamespace(NAME.namespace());
+                    new ForeignFiles(catalog.catalog().createTable(NAME, ITEMS)).append(items(0, 3));
+                }
+                assertEquals(items(0, 3), read(Iceberg.rest(uri), "db.t"));
+                refused("no such table", () -> read(Iceberg.rest(uri), "db.other"));
+                refused("no namespace", () -> read(Iceberg.rest(uri), "other.t"));
+
+                System.setProperty("aws.secretAccessKey", "wrong");
+                refused("", () -> read(Iceberg.rest(uri), "db.t"));
+                readWithVendedKeys(cluster, new VendingFront(uri, objects));
+            }
+        }
+    }
+
+    private void readWithVendedKeys(MiniCluster cluster, VendingFront front) throws Exception {
+        Iceberg lake = Iceberg.rest(front.uri());
+        try (front) {
+            Path out = directory.resolve("out");
+            cluster.run(TestJob.of(ReadsWithToken.class, front.uri(), out.toUri()));
+            assertEquals(List.of(0L, 1L, 2L), TableJobsTest.ids(out));
+            assertFalse(refused("denies access", () -> read(lake.secret("token", () -> "guess"), "db.t")).contains("guess"));
+        }
+        refused("cannot be reached", () -> read(lake, "db.t"));
     }
 }
