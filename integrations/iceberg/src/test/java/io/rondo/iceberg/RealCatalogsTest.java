@@ -85,7 +85,8 @@ class RealCatalogsTest {
             cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 3, 5));
             assertEquals(items(0, 5), read(lake, "db.t"));
             refused("no such table", () -> read(lake, "db.other"));
-            assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t")).contains("guess"));
+            assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t"))
+                    .contains("guess"));
             database.stop();
             refused("cannot be reached", () -> read(lake, "db.t"));
         }
@@ -118,7 +119,8 @@ class RealCatalogsTest {
             Path out = directory.resolve("out");
             cluster.run(TestJob.of(ReadsWithToken.class, front.uri(), out.toUri()));
             assertEquals(List.of(0L, 1L, 2L), TableJobsTest.ids(out));
-            assertFalse(refused("denies access", () -> read(lake.secret("token", () -> "guess"), "db.t")).contains("guess"));
+            assertFalse(refused("denies access", () -> read(lake.secret("token", () -> "guess"), "db.t"))
+                    .contains("guess"));
         }
         refused("cannot be reached", () -> read(lake, "db.t"));
     }

@@ -19,7 +19,8 @@ import java.nio.charset.StandardCharsets;
 final class VendingFront implements AutoCloseable {
     static final String TOKEN = "sesame";
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    private final HttpServer server =
+            HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     private final String catalog;
     private final String additions;
 
@@ -30,7 +31,8 @@ final class VendingFront implements AutoCloseable {
                 "storage-credentials": [
                   {"prefix": "s3://warehouse", "config": {"s3.access-key-id": "%s", "s3.secret-access-key": "%s"}},
                   {"prefix": "s3://", "config": {"s3.access-key-id": "other", "s3.secret-access-key": "other"}}]}
-                """.formatted(objects.endpoint(), ObjectServer.REGION, ObjectServer.ACCESS_KEY, ObjectServer.SECRET_KEY);
+                """.formatted(
+                        objects.endpoint(), ObjectServer.REGION, ObjectServer.ACCESS_KEY, ObjectServer.SECRET_KEY);
         server.createContext("/", this::serve);
         server.start();
     }
@@ -42,7 +44,10 @@ final class VendingFront implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         String token = exchange.getRequestHeaders().getFirst("Authorization");
         if (!("Bearer " + TOKEN).equals(token)) {
-            reply(exchange, 401, "{\"error\":{\"code\":401,\"type\":\"NotAuthorizedException\",\"message\":\"" + token + "\"}}");
+            reply(
+                    exchange,
+                    401,
+                    "{\"error\":{\"code\":401,\"type\":\"NotAuthorizedException\",\"message\":\"" + token + "\"}}");
             return;
         }
         var call = (HttpURLConnection)
