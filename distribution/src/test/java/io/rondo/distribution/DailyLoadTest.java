@@ -173,8 +173,11 @@ class DailyLoadTest {
             String when = "day " + (day + 1) + ", seed " + SEED;
             files.deliverLate(0.3);
             files.nextDay();
-            for (int i = 0; i < kills[day]; i++) {
-                runAndKill(engine, load, when);
+            for (int left = kills[day]; left > 0; left--) {
+                if (!runAndKill(engine, load, when)) { // nothing is left to load today
+                    kills[Math.min(day + 1, days - 1)] += left;
+                    break;
+                }
                 files.deliverLate(0.2);
             }
             if (day == days - 1) {
@@ -191,11 +194,13 @@ class DailyLoadTest {
         System.out.println(engine.getClass().getSimpleName() + ", " + days + " days, " + files + ": " + tally);
     }
 
-    private void runAndKill(Engine engine, List<String> load, String when) throws Exception {
+    /** Returns whether the run was still alive. */
+    private boolean runAndKill(Engine engine, List<String> load, String when) throws Exception {
         double moment = 1 - random.nextDouble() * (random.nextBoolean() ? LAST_PART : 1);
         boolean all = random.nextBoolean();
         Process run = start(engine, load);
-        if (run.waitFor((long) (moment * runMillis), TimeUnit.MILLISECONDS)) {
+        boolean ended = run.waitFor((long) (moment * runMillis), TimeUnit.MILLISECONDS);
+        if (ended) {
             assertTrue(run.exitValue() == 0 || wasRefused(engine), when + "\n" + log());
             count("runs that ended before their kill");
         } else {
@@ -207,6 +212,7 @@ class DailyLoadTest {
             engine.restart();
             count("killed clusters");
         }
+        return !ended;
     }
 
     private void runToTheEnd(Engine engine, List<String> load, String when) throws Exception {

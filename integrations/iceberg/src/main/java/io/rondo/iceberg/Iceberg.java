@@ -32,8 +32,8 @@ public final class Iceberg {
     }
 
     /**
-     * A catalog in a database, as Spark's of type {@code jdbc} and PyIceberg's of type {@code sql}. The job brings the
-     * driver: {@code bin/submit --libjars postgresql.jar}.
+     * A catalog in a database, as Spark's of type {@code jdbc} and PyIceberg's of type {@code sql}. Rondo has the
+     * drivers of PostgreSQL and SQLite; a job brings any other with {@code bin/submit --libjars}.
      *
      * @param url a JDBC URL; its parameters appear in no name or message
      * @param warehouse the directory for new tables, in any of Rondo's storages

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * A database whose tables a job reads and writes as records. Components are matched with columns by name, as in files;
- * case and underscores are ignored. The job brings the driver: {@code bin/submit --libjars postgresql.jar}. Immutable.
+ * case and underscores are ignored. Rondo has the drivers of PostgreSQL and SQLite; a job brings any other with
+ * {@code bin/submit --libjars}. Immutable.
  *
  * <pre>{@code
  * Jdbc shop = Jdbc.database("jdbc:postgresql://db/shop?user=etl");
