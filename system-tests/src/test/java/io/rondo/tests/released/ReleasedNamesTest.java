@@ -50,7 +50,9 @@ class ReleasedNamesTest {
             if (text.contains("JsonObject")) {
                 found("\\.with\\(\\s*\"(\\w+)\"", text).forEach(name -> present.add("JSON fields", name));
             }
-            found("\"(rondo_[a-z_]+)\",", text).forEach(name -> present.add("metrics", name));
+            if (!text.startsWith("package io.rondo.jdbc;")) { // there such names are tables and columns
+                found("\"(rondo_[a-z_]+)\",", text).forEach(name -> present.add("metrics", name));
+            }
         }
 
         ReleasedList.named("names.txt", Promise.PROGRAMS).check(present);
