@@ -14,6 +14,7 @@ final class BenchmarkRun {
     private final BenchmarkOptions options;
     private final String machine;
     private final List<JsonObject> documents;
+    private final SystemCommands systems;
     private final BenchmarkTable table;
     private final TpchTable tpch;
     private final RowRunner runner;
@@ -24,7 +25,7 @@ final class BenchmarkRun {
     /** @param documents gets every row's runs, for {@code --json} */
     BenchmarkRun(BenchmarkOptions options, Path root, String machine, List<JsonObject> documents) {
         Path directory = options.directory();
-        SystemCommands systems = new SystemCommands(root, directory);
+        this.systems = new SystemCommands(root, directory);
         KeptRuns kept = new KeptRuns(directory.resolve("runs-" + TpchInputs.text(options.scale())), options.resume());
         this.options = options;
         this.machine = machine;
@@ -42,6 +43,10 @@ final class BenchmarkRun {
             try {
                 if (TpchTable.SUITES.contains(name)) {
                     runSuite(name);
+                } else if (PostgresLoad.NAMES.contains(name)) {
+                    try (PostgresLoad server = new PostgresLoad()) {
+                        runRow(server.row(name, options, systems));
+                    }
                 } else {
                     runRow(table.row(name));
                 }

@@ -39,6 +39,8 @@ final class BenchmarkTable {
             "skew-even",
             "skew-half",
             "skew-partition",
+            "postgres",
+            "postgres-key",
             "store",
             "store-sync",
             "sort-100m");

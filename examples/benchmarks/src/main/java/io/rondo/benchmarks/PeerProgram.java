@@ -13,7 +13,7 @@ enum PeerProgram {
     static final class Missing extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private Missing(String message) {
+        Missing(String message) {
             super(message);
         }
     }

@@ -116,7 +116,8 @@ final class SqliteServer extends Server {
                 throw new IllegalPlan("The staging file " + stagingFile + " is missing. The job has ended, or its tasks"
                         + " do not all see one database: give an absolute path, on a disk that all workers share.");
             }
-            session.execute("ATTACH ? AS " + STAGING, stagingFile.toString());
+            // The mode keeps a late call from making the file anew.
+            session.execute("ATTACH ? AS " + STAGING, stagingFile.toUri() + "?mode=rw");
             attached = true;
         }
         return STAGING + "." + name;

@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The crash points of the commit, for a job with files in the store, files on {@code file:} and rows in PostgreSQL.
  * Cases run and are judged as in {@link FaultMatrixTest}; {@code -Drondo.row=X3} chooses a row. Each database
- * and mode also meets a fault at each of its statements, in a {@link StruckCommit}.
+ * and mode also meets a fault at each of its statements, in a {@link StruckCommit}; there a row is a database,
+ * such as {@code SQLITE}.
  */
 class DatabaseMatrixTest {
     private static final String ROW = System.getProperty("rondo.row", "");
@@ -174,6 +175,9 @@ class DatabaseMatrixTest {
         int cases = 0;
         try (WrittenDatabases databases = new WrittenDatabases(directory)) {
             for (WrittenDatabases.Kind kind : WrittenDatabases.Kind.values()) {
+                if (!ROW.isEmpty() && !ROW.equals(kind.name())) {
+                    continue;
+                }
                 WrittenDatabases.Schema schema = databases.newSchema(kind);
                 StruckCommit.createTables(schema);
                 thread.setContextClassLoader(StruckDriver.loader(directory));
