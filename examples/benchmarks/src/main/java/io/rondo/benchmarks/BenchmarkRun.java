@@ -72,8 +72,9 @@ final class BenchmarkRun {
     private void runSuite(String name) throws IOException, InterruptedException {
         Path clusterData = options.directory().resolve("cluster");
         RowRunner.remove(clusterData);
-        try (StandingCluster cluster = new StandingCluster(clusterData)) {
-            QuerySuite suite = tpch.suite(name, cluster);
+        try (StandingCluster cluster = new StandingCluster(clusterData);
+ StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
+            QuerySuite suite = tpch.suite(name, cluster, bucket);
             for (int query : options.queries()) {
                 for (BenchmarkRow row : suite.queries().getOrDefault(query, List.of())) {
                     try {

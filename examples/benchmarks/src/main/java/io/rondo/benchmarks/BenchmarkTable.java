@@ -19,6 +19,7 @@ final class BenchmarkTable {
             "tpch-growth",
             "tpch-heap",
             "tpch-workers",
+            "tpch-bucket",
             "csv-query",
             "csv-to-parquet",
             "small",

@@ -34,7 +34,11 @@ record Contender(String system, boolean slow, List<String> command, Path output,
 
     /** The same with {@code NAME=VALUE} in its environment. */
     Contender withVariable(String assignment) {
-        return with(Stream.concat(Stream.of("env", assignment), command.stream()));
+        return withVariables(List.of(assignment));
+    }
+
+    Contender withVariables(List<String> assignments) {
+        return with(Stream.of(List.of("env"), assignments, command).flatMap(List::stream));
     }
 
     /** The same after a directory has been replaced by a copy of another, which counts for its time. */

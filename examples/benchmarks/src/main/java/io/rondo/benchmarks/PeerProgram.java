@@ -7,7 +7,8 @@ import java.util.Arrays;
 /** The other systems that take part if their program is on the PATH. */
 enum PeerProgram {
     DUCKDB("DuckDB", "duckdb", "conda-forge has it as duckdb-cli"),
-    CLICKHOUSE("ClickHouse", "clickhouse", "its makers distribute it as a single program");
+    CLICKHOUSE("ClickHouse", "clickhouse", "its makers distribute it as a single program"),
+    MINIO("MinIO", "minio", "conda-forge has it as minio-server");
 
     /** Work cannot be done without a program. */
     static final class Missing extends RuntimeException {

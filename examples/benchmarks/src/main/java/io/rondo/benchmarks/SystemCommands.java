@@ -84,6 +84,14 @@ final class SystemCommands {
         return command;
     }
 
+    /** The command that copies a file to a bucket. */
+    List<String> put(Path file, String uri, List<String> variables) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        command.addAll(variables);
+        command.addAll(List.of(root.resolve("bin/fs").toString(), "-put", file.toString(), uri));
+        return command;
+    }
+
     /** A program of this module, with default settings. */
     Contender rondoProgram(String system, Class<?> program, String how, Path input) {
         Path output = output(system);

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * runs and its expected answer.
  */
 final class TpchTable {
-    static final List<String> SUITES = List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers");
+    static final List<String> SUITES = List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket");
 
     private static final double SMALLEST_SCALE = 0.01;
     private static final String DUCKDB = PeerProgram.DUCKDB.system;
@@ -31,7 +31,7 @@ final class TpchTable {
     private final TpchInputs inputs;
     private final double large;
     private final double small;
-    private final double csvScale;
+    private final double medium;
 
     /** @param factor for the scales of 10, 1 and 3 */
     TpchTable(Path directory, SystemCommands systems, double factor) {
@@ -40,14 +40,14 @@ final class TpchTable {
         this.inputs = new TpchInputs(directory, systems);
         this.large = Math.max(SMALLEST_SCALE, 10 * factor);
         this.small = Math.max(SMALLEST_SCALE, factor);
-        this.csvScale = Math.max(SMALLEST_SCALE, 3 * factor);
+        this.medium = Math.max(SMALLEST_SCALE, 3 * factor);
     }
 
     private interface Rows {
         List<BenchmarkRow> of(int query) throws IOException;
     }
 
-    QuerySuite suite(String name, StandingCluster cluster) throws IOException, InterruptedException {
+    QuerySuite suite(String name, StandingCluster cluster, StandingBucket bucket) throws IOException, InterruptedException {
         String work = "TPC-H at scale " + TpchInputs.text(large) + " on Parquet";
         return switch (name) {
             case "tpch" -> engines(name, work);
@@ -55,6 +55,7 @@ final class TpchTable {
             case "tpch-growth" -> growth(name, work);
             case "tpch-heap" -> heap(name, work);
             case "tpch-workers" -> workers(name, work, cluster);
+            case "tpch-bucket" -> bucket(name, bucket);
             default -> throw new IllegalArgumentException("There is no suite " + name + ".");
         };
     }
@@ -115,6 +116,27 @@ final class TpchTable {
         });
     }
 
+    private QuerySuite bucket(String name, StandingBucket bucket) throws IOException, InterruptedException {
+        bucket.start();
+        Path tables = inputs.parquet(medium);
+        for (String table : List.of("customer.parquet", "orders.parquet", "lineitem.parquet")) {
+            String uri = StandingBucket.URI_OF_ROOT + "/" + table;
+            MeasuredProcess.run(
+                    systems.put(tables.resolve(table), uri, bucket.variables(false)), directory, directory.resolve("log-put"));
+        }
+        String delay = StandingBucket.DELAY.toMillis() + " ms";
+        String work = "TPC-H at scale " + TpchInputs.text(medium) + " on Parquet, from local files and from MinIO on the same"
+                + " machine,\nalso with " + delay + " of delay for each request. The memory is Rondo's alone.";
+        return suite(name, work, List.of(1, 3, 6), number -> {
+            List<String> arguments = List.of(Integer.toString(number), StandingBucket.URI_OF_ROOT);
+            List<Contender> all = List.of(
+                    rondo("Rondo", number, tables),
+                    systems.rondo("Rondo, bucket", "tpch", arguments).withVariables(bucket.variables(false)),
+                    systems.rondo("Rondo, bucket, " + delay, "tpch", arguments).withVariables(bucket.variables(true)));
+            return List.of(row(TpchQuery.of(number, medium), tables, all));
+        });
+    }
+
     private static QuerySuite suite(String name, String work, List<Integer> numbers, Rows rows) throws IOException {
         SortedMap<Integer, List<BenchmarkRow>> queries = new TreeMap<>();
         for (int number : numbers) {
@@ -154,12 +176,12 @@ final class TpchTable {
     }
 
     BenchmarkRow csvQuery(String name, Optional<SystemCommands> baseline) throws IOException, InterruptedException {
-        Path tables = inputs.csv(csvScale);
-        TpchQuery query = TpchQuery.of(1, csvScale);
+        Path tables = inputs.csv(medium);
+        TpchQuery query = TpchQuery.of(1, medium);
         List<Contender> all = new ArrayList<>();
         all.add(onCsv(systems, "Rondo", tables));
         baseline.ifPresent(other -> all.add(onCsv(other, other.nameOfCheckout(), tables)));
-        all.add(onCsv(systems, "Rondo, 1% bad rows", inputs.csvWithBadRows(csvScale))
+        all.add(onCsv(systems, "Rondo, 1% bad rows", inputs.csvWithBadRows(medium))
                 .withOptions(
                         "--overwrite", "--rejects", directory.resolve("rejects").toString()));
         if (PeerProgram.DUCKDB.takesPart()) {
@@ -176,7 +198,7 @@ final class TpchTable {
 
     BenchmarkRow csvToParquet(String name) throws IOException, InterruptedException {
         PeerProgram.DUCKDB.require("checks its result");
-        Path tables = inputs.csv(csvScale);
+        Path tables = inputs.csv(medium);
         return new BenchmarkRow(
                 name,
                 "Conversion of " + csvSize(tables) + " to Parquet.",
