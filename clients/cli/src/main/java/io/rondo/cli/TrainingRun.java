@@ -45,6 +45,7 @@ final class TrainingRun {
             succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");
             succeeded &= new JobsCommand().execute(new String[] {"--cluster", addresses, "list"}) == ExitCode.SUCCEEDED;
         }
+        TrainingBucket.run(directory);
         shakeHands(directory.resolve("authority"));
         System.exit((succeeded ? ExitCode.SUCCEEDED : ExitCode.FAILED).number());
     }

@@ -3,6 +3,8 @@ package io.rondo.s3;
 import io.rondo.base.error.RondoException;
 import java.net.URI;
 import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /**
@@ -16,6 +18,14 @@ record Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsPro
     /** Buckets with equal answers share a client. It is called for each use of a path, so it must keep its answers. */
     interface Source {
         Access to(String bucket);
+    }
+
+    AwsCredentials key() {
+        try {
+            return credentials.resolveCredentials();
+        } catch (SdkException | IllegalStateException | IllegalArgumentException e) {
+            throw Refusals.noCredentials(this); // without the cause, which may quote what a credential process printed
+        }
     }
 
     /** Adds where to follow a refusal's advice, if that is not in the user's own settings. */

@@ -7,13 +7,11 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -22,11 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Sends requests with one {@link Access}, repeats them while they may yet succeed, and words their failure. */
 final class Server {
-    private static final SdkHttpClient HTTP = Apache5HttpClient.builder()
-            .maxConnections(256)
-            .connectionTimeout(Duration.ofSeconds(5))
-            .socketTimeout(Duration.ofSeconds(30))
-            .build();
+    private static final SdkHttpClient HTTP = new SharedHttpClient();
 
     /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
     private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
@@ -50,7 +44,7 @@ final class Server {
         this.access = access;
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(HTTP)
-                .credentialsProvider(this::credentials)
+                .credentialsProvider(access::key)
                 .region(access.region().map(Region::of).orElse(Region.US_EAST_1))
                 .crossRegionAccessEnabled(isAmazon() && access.region().isEmpty())
                 // Other servers lack the SDK's newer checksums and its chunked bodies. All know Content-MD5.
@@ -64,15 +58,6 @@ final class Server {
         access.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
         this.client = builder.build();
-    }
-
-    private AwsCredentials credentials() {
-        try {
-            return access.credentials().resolveCredentials();
-        } catch (SdkException | IllegalStateException | IllegalArgumentException e) {
-            throw Refusals.noCredentials(
-                    access); // without the cause, which may quote what a credential process printed
-        }
     }
 
     boolean isAmazon() {

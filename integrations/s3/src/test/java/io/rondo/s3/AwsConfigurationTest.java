@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.rondo.base.error.ErrorKind;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
 
 class AwsConfigurationTest {
@@ -60,6 +62,16 @@ class AwsConfigurationTest {
         RondoException refusal = assertThrows(RondoException.class, () -> host(Map.of(name, value)));
         assertTrue(refusal.getMessage().contains(name));
         assertFalse(refusal.getMessage().contains("hush"));
+    }
+
+    @Test
+    void missingCredentialsAreWorded() {
+        var withoutKey = ProfileCredentialsProvider.builder().profileFile(PROFILES).profileName("plain").build();
+        Access access = new Access(Optional.of(URI.create("http://plain")), Optional.empty(), withoutKey);
+        RondoException refusal = assertThrows(RondoException.class, access::key);
+        assertEquals("bucket-credentials-missing", refusal.code());
+        assertEquals(ErrorKind.USER, refusal.kind());
+        assertTrue(refusal.getMessage().startsWith("There are no credentials for http://plain. Set AWS_ACCESS_KEY_ID"));
     }
 
     @ParameterizedTest
