@@ -10,12 +10,13 @@ import io.rondo.examples.WordCount;
 import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The finished jar brings what buckets need to a Spark that has no file system for them. */
+/** The finished jar brings what buckets need to Spark, and uses no file system that Spark has for them. */
 @Tag("process")
 class BucketsOnSparkTest {
     @TempDir
@@ -27,9 +28,12 @@ class BucketsOnSparkTest {
             String bucket = server.newBucket();
             server.put(bucket, "in/1", "to be or");
             server.put(bucket, "in/2", "not to be");
-            List<String> access = server.properties().entrySet().stream()
-                    .map(property -> "-D" + property)
-                    .toList();
+            List<String> access = new ArrayList<>();
+            server.properties().forEach((name, value) -> access.add("-D" + name + "=" + value));
+            // Stands for hadoop-aws, and would fail the job if it were used.
+            access.add("-Dspark.hadoop.fs.s3.impl=org.apache.hadoop.fs.LocalFileSystem");
+            access.add("-Dspark.hadoop.fs.s3a.access.key=" + ObjectServer.ACCESS_KEY);
+            access.add("-Dspark.hadoop.fs.s3a.secret.key=" + ObjectServer.SECRET_KEY);
             try (SparkProcess spark = new SparkProcess(
                     Launcher.BIN_SUBMIT,
                     directory,

@@ -16,7 +16,9 @@ import java.util.spi.ToolProvider;
 
 /** A run of the jar on Spark, with a program of these tests, in a directory. */
 final class SparkProcess implements AutoCloseable {
-    private static final Path HOME = Path.of("runtime/target").toAbsolutePath();
+    static final Path HOME = Path.of("runtime/target").toAbsolutePath();
+    static final Map<String, String> ENVIRONMENT = Map.of("SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1");
+
     private static final Path JAR = Path.of("target/rondo-spark.jar").toAbsolutePath();
 
     private final Path directory;
@@ -86,9 +88,7 @@ final class SparkProcess implements AutoCloseable {
         command.addAll(List.of(
                 "-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment()
-                .putAll(Map.of(
-                        "SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1"));
+        builder.environment().putAll(ENVIRONMENT);
         return builder;
     }
 
