@@ -235,7 +235,7 @@ class TaskProcessesTest {
                     List.of("rondo:/in", "rondo:" + output),
                     List.of(),
                     List.of(sideFiles),
-                    Map.of("rondo.task-timeout", "3s"),
+                    type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : Map.of(), // load could end others
                     false,
                     2 << 20,
                     ReducerCount.of(1),

@@ -47,6 +47,9 @@ public final class InputSplitter {
     /** A tiny split size gives each small file a task, and not each of its bytes. */
     private static final int MIN_SLICE_BYTES = 8 << 10;
 
+    /** The bytes that a split takes at least, as objects and in the job's file. */
+    private static final int HEAP_PER_SPLIT = 400;
+
     private final Function<String, Storage> storages;
     private final BucketOutputs.Versions versions = new BucketOutputs.Versions();
     private final long splitBytes;
@@ -103,6 +106,13 @@ public final class InputSplitter {
                     "too-many-tasks",
                     "The input makes more than " + JobLimits.MAX_TASKS
                             + " map tasks. Raise rondo.split-size, or have the program make fewer.");
+        }
+        long heap = Runtime.getRuntime().maxMemory();
+        if (splits > heap / HEAP_PER_SPLIT) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "The input makes more than " + heap / HEAP_PER_SPLIT + " map tasks, too many to plan with a heap of "
+                            + (heap >> 20) + " MiB. Raise rondo.split-size, have the program make fewer, or raise the heap with RONDO_HEAP_MB.");
         }
     }
 

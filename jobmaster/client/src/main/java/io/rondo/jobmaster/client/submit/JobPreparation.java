@@ -73,11 +73,20 @@ public final class JobPreparation {
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
         JobSubmission submission =
                 submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));
-        write(
-                submission.jobFile(),
-                Wire.of(JobFile.class)
-                        .encode(new JobFile(job.splits(), job.graph().sizes(), job.positions())));
+        write(submission.jobFile(), encoded(new JobFile(job.splits(), job.graph().sizes(), job.positions())));
         return submission;
+    }
+
+    /** The planner has checked the number of splits against the heap, but paths or a source can make them long. */
+    private static byte[] encoded(JobFile file) {
+        try {
+            return Wire.of(JobFile.class).encode(file);
+        } catch (OutOfMemoryError e) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "The description of the job's " + file.splits().size() + " map tasks does not fit in the heap."
+                            + " Raise rondo.split-size, have the program make fewer, or raise the heap with RONDO_HEAP_MB.");
+        }
     }
 
     /** Describes a planned job, under a new id. Its job file is not written. */
