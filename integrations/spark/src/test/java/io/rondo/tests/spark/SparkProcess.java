@@ -52,12 +52,7 @@ final class SparkProcess implements AutoCloseable {
             String... arguments)
             throws IOException, URISyntaxException {
         this.directory = directory;
-        Path jar = directory.resolve("programs.jar");
-        if (!Files.exists(jar)) {
-            ToolProvider.findFirst("jar")
-                    .orElseThrow()
-                    .run(System.out, System.err, "cf", jar.toString(), "-C", location(program), ".");
-        }
+        String jar = jarOf(program, "programs.jar");
         List<String> flags = new ArrayList<>(List.of(
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
@@ -70,7 +65,7 @@ final class SparkProcess implements AutoCloseable {
                 launcher == Launcher.SPARK_SUBMIT ? sparkSubmit(master, flags) : binSubmit(master, flags);
         List<String> command = builder.command();
         command.addAll(options);
-        command.addAll(List.of("--json", "--libjars", location(RandomGraph.class), jar.toString(), program.getName()));
+        command.addAll(List.of("--json", "--libjars", jarOf(RandomGraph.class, "simulation.jar"), jar, program.getName()));
         command.addAll(List.of(arguments));
         this.process = builder.directory(directory.toFile())
                 .redirectOutput(directory.resolve("json").toFile())
@@ -121,6 +116,20 @@ final class SparkProcess implements AutoCloseable {
         Files.createSymbolicLink(built.resolve(JAR.getFileName()), JAR);
         Files.createFile(built.resolve("stamp"));
         return clone;
+    }
+
+    /** Packs the classes under this name, unless they are in a jar already. */
+    private String jarOf(Class<?> type, String name) throws URISyntaxException {
+        if (!Files.isDirectory(Path.of(location(type)))) {
+            return location(type);
+        }
+        Path jar = directory.resolve(name);
+        if (!Files.exists(jar)) {
+            ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "cf", jar.toString(), "-C", location(type), ".");
+        }
+        return jar.toString();
     }
 
     static String location(Class<?> type) throws URISyntaxException {
