@@ -31,7 +31,9 @@ final class TrainingBucket {
 
     static void run(Path directory) throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName(HOST))) {
-            new DaemonThreads("training-bucket").newThread(() -> serve(listener)).start();
+            new DaemonThreads("training-bucket")
+                    .newThread(() -> serve(listener))
+                    .start();
             Map.of(
                             "aws.endpointUrlS3", "http://" + HOST + ":" + listener.getLocalPort(),
                             "aws.region", "us-east-1",
@@ -39,7 +41,8 @@ final class TrainingBucket {
                             "aws.secretAccessKey", "training",
                             "aws.profile", "default",
                             "aws.configFile", directory.resolve("none").toString(),
-                            "aws.sharedCredentialsFile", directory.resolve("none").toString(),
+                            "aws.sharedCredentialsFile",
+                                    directory.resolve("none").toString(),
                             "aws.disableEc2Metadata", "true",
                             "aws.defaultsMode", "legacy",
                             "http.nonProxyHosts", HOST)
@@ -63,7 +66,8 @@ final class TrainingBucket {
         while (!listener.isClosed()) {
             try (Socket client = listener.accept()) {
                 BufferedReader lines = new BufferedReader(new InputStreamReader(client.getInputStream(), US_ASCII));
-                String request = String.join("\n", lines.lines().takeWhile(line -> !line.isEmpty()).toList());
+                String request = String.join(
+                        "\n", lines.lines().takeWhile(line -> !line.isEmpty()).toList());
                 client.getOutputStream().write(answer(request).getBytes(US_ASCII));
             } catch (IOException ended) {
                 // The client asks again, unless the training is over.

@@ -73,7 +73,7 @@ final class BenchmarkRun {
         Path clusterData = options.directory().resolve("cluster");
         RowRunner.remove(clusterData);
         try (StandingCluster cluster = new StandingCluster(clusterData);
- StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
+                StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
             QuerySuite suite = tpch.suite(name, cluster, bucket);
             for (int query : options.queries()) {
                 for (BenchmarkRow row : suite.queries().getOrDefault(query, List.of())) {

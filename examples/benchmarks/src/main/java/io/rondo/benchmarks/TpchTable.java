@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * runs and its expected answer.
  */
 final class TpchTable {
-    static final List<String> SUITES = List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket");
+    static final List<String> SUITES =
+            List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket");
 
     private static final double SMALLEST_SCALE = 0.01;
     private static final String DUCKDB = PeerProgram.DUCKDB.system;
@@ -47,7 +48,8 @@ final class TpchTable {
         List<BenchmarkRow> of(int query) throws IOException;
     }
 
-    QuerySuite suite(String name, StandingCluster cluster, StandingBucket bucket) throws IOException, InterruptedException {
+    QuerySuite suite(String name, StandingCluster cluster, StandingBucket bucket)
+            throws IOException, InterruptedException {
         String work = "TPC-H at scale " + TpchInputs.text(large) + " on Parquet";
         return switch (name) {
             case "tpch" -> engines(name, work);
@@ -122,11 +124,14 @@ final class TpchTable {
         for (String table : List.of("customer.parquet", "orders.parquet", "lineitem.parquet")) {
             String uri = StandingBucket.URI_OF_ROOT + "/" + table;
             MeasuredProcess.run(
-                    systems.put(tables.resolve(table), uri, bucket.variables(false)), directory, directory.resolve("log-put"));
+                    systems.put(tables.resolve(table), uri, bucket.variables(false)),
+                    directory,
+                    directory.resolve("log-put"));
         }
         String delay = StandingBucket.DELAY.toMillis() + " ms";
-        String work = "TPC-H at scale " + TpchInputs.text(medium) + " on Parquet, from local files and from MinIO on the same"
-                + " machine,\nalso with " + delay + " of delay for each request. The memory is Rondo's alone.";
+        String work =
+                "TPC-H at scale " + TpchInputs.text(medium) + " on Parquet, from local files and from MinIO on the same"
+                        + " machine,\nalso with " + delay + " of delay for each request. The memory is Rondo's alone.";
         return suite(name, work, List.of(1, 3, 6), number -> {
             List<String> arguments = List.of(Integer.toString(number), StandingBucket.URI_OF_ROOT);
             List<Contender> all = List.of(

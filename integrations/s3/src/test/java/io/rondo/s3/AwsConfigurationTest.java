@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import java.net.URI;
 import java.util.Map;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.rondo.base.error.ErrorKind;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
 
@@ -66,7 +66,10 @@ class AwsConfigurationTest {
 
     @Test
     void missingCredentialsAreWorded() {
-        var withoutKey = ProfileCredentialsProvider.builder().profileFile(PROFILES).profileName("plain").build();
+        var withoutKey = ProfileCredentialsProvider.builder()
+                .profileFile(PROFILES)
+                .profileName("plain")
+                .build();
         Access access = new Access(Optional.of(URI.create("http://plain")), Optional.empty(), withoutKey);
         RondoException refusal = assertThrows(RondoException.class, access::key);
         assertEquals("bucket-credentials-missing", refusal.code());

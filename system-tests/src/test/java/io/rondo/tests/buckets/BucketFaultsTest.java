@@ -50,7 +50,8 @@ class BucketFaultsTest {
         @Override
         public void define(Plan plan, Args args) {
             var numbers = plan.read(Text.lines(args.get(0) + "/in"))
-                    .mapWithRejects(line -> Long.parseLong(line), RejectLimit.ofCount(FILES), NumberFormatException.class);
+                    .mapWithRejects(
+                            line -> Long.parseLong(line), RejectLimit.ofCount(FILES), NumberFormatException.class);
             numbers.accepted().write(Text.values(args.get(0) + "/numbers"), "parity", number -> number % 2);
             numbers.accepted().groupBy(number -> number % 2).count().write(Text.table(args.get(0) + "/counts"));
             numbers.rejects().write(Text.values(args.get(0) + "/rejects"));
@@ -83,7 +84,10 @@ class BucketFaultsTest {
     }
 
     private List<String> lines(String output) throws IOException {
-        return String.join("", BucketJobs.read("s3://" + bucket + "/" + output)).lines().sorted().toList();
+        return String.join("", BucketJobs.read("s3://" + bucket + "/" + output))
+                .lines()
+                .sorted()
+                .toList();
     }
 
     private void givesTheResults(List<FaultyProxy.Rule> faults) throws Exception {
@@ -96,11 +100,14 @@ class BucketFaultsTest {
         assertEquals(List.of("0\t" + all / 2, "1\t" + all / 2), lines("counts"));
         List<String> rejects = lines("rejects");
         assertEquals(FILES, rejects.size());
-        IntStream.range(0, FILES).forEach(file -> assertTrue(rejects.toString().contains("word " + file), rejects::toString));
+        IntStream.range(0, FILES)
+                .forEach(file -> assertTrue(rejects.toString().contains("word " + file), rejects::toString));
         assertEquals(List.of(), server.pendingUploads(bucket));
         assertEquals(
                 List.of(),
-                server.keys(bucket).stream().filter(key -> !key.matches("in/.*|.*/(part-.*|_SUCCESS)")).toList());
+                server.keys(bucket).stream()
+                        .filter(key -> !key.matches("in/.*|.*/(part-.*|_SUCCESS)"))
+                        .toList());
     }
 
     @Test
@@ -112,7 +119,12 @@ class BucketFaultsTest {
                 FaultyProxy.Rule::loseReply);
         List<FaultyProxy.Rule> faults = new ArrayList<>();
         for (String operation : List.of(
-                "ListObjectsV2", "GetObject", "PutObject", "CreateMultipartUpload", "UploadPart", "CompleteMultipartUpload")) {
+                "ListObjectsV2",
+                "GetObject",
+                "PutObject",
+                "CreateMultipartUpload",
+                "UploadPart",
+                "CompleteMultipartUpload")) {
             for (int i = 0; i < kinds.size(); i++) {
                 // The rehearsal and the run's record would use up the faults.
                 FaultyProxy.Rule rule = proxy.on(request -> request.operation().equals(operation)
@@ -136,13 +148,20 @@ class BucketFaultsTest {
     @Tag("faults")
     void aLongListingChangesNothing() throws Exception {
         int pages = Math.max(FILES, Integer.getInteger("rondo.keys", 10_000) / KEYS_PER_PAGE);
-        List<String> real = Pattern.compile("<Contents>.*?</Contents>").matcher(server.send("GET", "/" + bucket, Map.of("list-type", "2"), new byte[0]).text()).results().map(MatchResult::group).toList();
+        List<String> real = Pattern.compile("<Contents>.*?</Contents>")
+                .matcher(server.send("GET", "/" + bucket, Map.of("list-type", "2"), new byte[0])
+                        .text())
+                .results()
+                .map(MatchResult::group)
+                .toList();
         List<FaultyProxy.Rule> faults = new ArrayList<>();
         for (int page = 0; page < pages; page++) {
-            StringBuilder xml = new StringBuilder("<ListBucketResult><IsTruncated>" + (page + 1 < pages) + "</IsTruncated>")
+            StringBuilder xml = new StringBuilder(
+                            "<ListBucketResult><IsTruncated>" + (page + 1 < pages) + "</IsTruncated>")
                     .append("<NextContinuationToken>" + (page + 1) + "</NextContinuationToken>");
             for (int key = 0; key < KEYS_PER_PAGE; key++) {
-                xml.append("<Contents><Key>in/empty-" + page + "-" + key + "</Key><Size>0</Size><ETag>e</ETag></Contents>");
+                xml.append("<Contents><Key>in/empty-" + page + "-" + key
+                        + "</Key><Size>0</Size><ETag>e</ETag></Contents>");
             }
             int file = List.of(0, pages / 2, pages - 1).indexOf(page);
             xml.append(file < 0 ? "" : real.get(file)).append("</ListBucketResult>");

@@ -39,7 +39,8 @@ final class JobTrials {
         trials.put("store path", this::storePath);
         trials.put("stages", () -> refused(() -> jobs.run("shuffles", 2_000), "too-many-stages", "500"));
         trials.put("slow stages", () -> jobs.run("shuffles", 498));
-        trials.put("maps in this heap", () -> refused(() -> jobs.run("maps", 999_999), "too-many-tasks", "RONDO_HEAP_MB"));
+        trials.put(
+                "maps in this heap", () -> refused(() -> jobs.run("maps", 999_999), "too-many-tasks", "RONDO_HEAP_MB"));
         for (String kind : List.of("maps", "reducers")) {
             trials.put(kind, () -> refused(() -> jobs.run(kind, 1_000_000_000), "too-many-tasks", "1000000"));
             trials.put("slow " + kind, () -> beginManyTasks(kind, 600_000)); // just below the limit of the job state

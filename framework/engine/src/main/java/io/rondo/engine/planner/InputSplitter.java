@@ -111,8 +111,9 @@ public final class InputSplitter {
         if (splits > heap / HEAP_PER_SPLIT) {
             throw RondoException.user(
                     "too-many-tasks",
-                    "The input makes more than " + heap / HEAP_PER_SPLIT + " map tasks, too many to plan with a heap of "
-                            + (heap >> 20) + " MiB. Raise rondo.split-size, have the program make fewer, or raise the heap with RONDO_HEAP_MB.");
+                    "The input makes more than " + heap / HEAP_PER_SPLIT
+                            + " map tasks, too many to plan with a heap of " + (heap >> 20)
+                            + " MiB. Raise rondo.split-size, have the program make fewer, or raise the heap with RONDO_HEAP_MB.");
         }
     }
 

@@ -67,7 +67,8 @@ class KilledExecutorTest {
 
         private static void awaitKillOnce(Path signals) throws IOException, InterruptedException {
             if (!Files.exists(signals.resolve("pid"))) {
-                Path begun = Files.writeString(signals.resolve("begun"), "" + ProcessHandle.current().pid());
+                Path begun = Files.writeString(
+                        signals.resolve("begun"), "" + ProcessHandle.current().pid());
                 Files.move(begun, signals.resolve("pid"));
                 new CountDownLatch(1).await();
             }
@@ -97,11 +98,19 @@ class KilledExecutorTest {
             String bucket = objects.newBucket();
             String url = database.url();
             Postgres.sql(url, "CREATE TABLE numbers (id bigint)");
-            List<String> javaOptions = new ArrayList<>(List.of("-Dspark.driver.host=127.0.0.1", "-Dspark.ui.enabled=false"));
+            List<String> javaOptions =
+                    new ArrayList<>(List.of("-Dspark.driver.host=127.0.0.1", "-Dspark.ui.enabled=false"));
             objects.properties().forEach((name, value) -> javaOptions.add("-D" + name + "=" + value));
             try (SparkProcess spark = new SparkProcess(
-                    Launcher.SPARK_SUBMIT, directory, cluster.url(), javaOptions, List.of(), FourOutputs.class,
-                    "s3://" + bucket, url, directory.toString())) {
+                    Launcher.SPARK_SUBMIT,
+                    directory,
+                    cluster.url(),
+                    javaOptions,
+                    List.of(),
+                    FourOutputs.class,
+                    "s3://" + bucket,
+                    url,
+                    directory.toString())) {
                 Path pid = directory.resolve("pid");
                 spark.await(pid);
                 if (Files.exists(pid)) {
@@ -113,13 +122,23 @@ class KilledExecutorTest {
 
             assertEquals(List.of(), objects.pendingUploads(bucket));
             assertEquals(List.of(), Postgres.leftovers(url));
-            assertEquals(List.of(), objects.keys(bucket).stream().filter(key -> key.contains("rondo")).toList());
+            assertEquals(
+                    List.of(),
+                    objects.keys(bucket).stream()
+                            .filter(key -> key.contains("rondo"))
+                            .toList());
             Endpoint.Restore settings = objects.useInThisJvm();
-            try (settings; Rondo rondo = Rondo.embedded(Map.of())) {
+            try (settings;
+                    Rondo rondo = Rondo.embedded(Map.of())) {
                 rondo.run(ReadTables.class, "s3://" + bucket, url);
             }
-            List<String> all = LongStream.range(0, ROWS).mapToObj(String::valueOf).sorted().toList();
-            assertEquals(all, Postgres.sql(url, "SELECT id FROM numbers").stream().sorted().toList());
+            List<String> all =
+                    LongStream.range(0, ROWS).mapToObj(String::valueOf).sorted().toList();
+            assertEquals(
+                    all,
+                    Postgres.sql(url, "SELECT id FROM numbers").stream()
+                            .sorted()
+                            .toList());
             for (String output : List.of("out", "first", "second")) {
                 List<String> lines = objects.keys(bucket).stream()
                         .filter(key -> key.startsWith(output + "/part-"))

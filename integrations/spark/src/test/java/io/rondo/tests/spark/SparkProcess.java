@@ -17,7 +17,8 @@ import java.util.spi.ToolProvider;
 /** A run of the jar on Spark, with a program of these tests, in a directory. */
 final class SparkProcess implements AutoCloseable {
     static final Path HOME = Path.of("runtime/target").toAbsolutePath();
-    static final Map<String, String> ENVIRONMENT = Map.of("SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1");
+    static final Map<String, String> ENVIRONMENT =
+            Map.of("SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1");
 
     private static final Path JAR = Path.of("target/rondo-spark.jar").toAbsolutePath();
 
@@ -65,7 +66,8 @@ final class SparkProcess implements AutoCloseable {
                 launcher == Launcher.SPARK_SUBMIT ? sparkSubmit(master, flags) : binSubmit(master, flags);
         List<String> command = builder.command();
         command.addAll(options);
-        command.addAll(List.of("--json", "--libjars", jarOf(RandomGraph.class, "simulation.jar"), jar, program.getName()));
+        command.addAll(
+                List.of("--json", "--libjars", jarOf(RandomGraph.class, "simulation.jar"), jar, program.getName()));
         command.addAll(List.of(arguments));
         this.process = builder.directory(directory.toFile())
                 .redirectOutput(directory.resolve("json").toFile())
