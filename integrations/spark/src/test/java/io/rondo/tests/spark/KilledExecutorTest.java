@@ -61,7 +61,8 @@ class KilledExecutorTest {
                         return new Row(id * count);
                     });
             rows.mapWithKey((id, row) -> row.id()).write(Text.values(args.get(0) + "/out"));
-            TABLES.forEach(name -> rows.write(table(args, name).append(Row.class)));
+            TABLES.forEach(
+                    name -> rows.write(table(args, name).append(Row.class).creatingTable()));
             rows.write(Jdbc.database(args.get(1)).table("numbers", Row.class));
         }
 
