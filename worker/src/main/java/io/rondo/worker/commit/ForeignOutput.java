@@ -7,6 +7,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.model.Kept;
+import io.rondo.engine.planner.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
@@ -66,8 +67,8 @@ public final class ForeignOutput implements DirectoryOutput {
     private static final Set<String> LASTING =
             Set.of("Not a directory", "Read-only file system", "Operation not permitted");
 
-    /** The name of the destination while it is set aside for adding. */
-    private static final String OPENED = "/out";
+    /** Holds replaced files, which their own directories no longer protect. */
+    private static final String BIN = "/replaced";
 
     private static final String OWNER = "owner";
     /** Bytes to read of a file to find its owner. */
@@ -125,7 +126,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.claim = sibling + "claim-" + owner.submission();
         this.hidden = sibling + owner.submission();
         this.old = sibling + HiddenNames.OLD + owner.submission();
-        this.adding = sibling + "adding-" + owner.submission();
+        this.adding = sibling + HiddenNames.ADDING + owner.submission();
     }
 
     @Override
@@ -262,8 +263,26 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            throw reservedBy(holder, destination, reserved);
+            RondoException refusal = reservedBy(holder, destination, reserved);
+            String warning = holder.filter(other -> other.run().isEmpty())
+                    .map(this::warningBeforeRemoval)
+                    .orElse("");
+            throw RondoException.user(refusal.code(), refusal.getMessage() + warning);
         }
+    }
+
+    /** A sentence to follow any advice to remove a job's hidden directories. Empty unless the output lies in one. */
+    public String warningBeforeRemoval(Owner job) {
+        String aside = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
+        try {
+            if (storage.stat(aside).isEmpty()) {
+                return "";
+            }
+        } catch (IOException e) {
+            return ""; // who cannot look there cannot remove it
+        }
+        return " Before you remove anything, move " + PositionDirectory.readable(aside) + " back to "
+                + PositionDirectory.readable(destination) + ": it holds the files of all earlier jobs.";
     }
 
     static RondoException reservedBy(Optional<Owner> holder, String destination, String reserved) {
@@ -318,7 +337,8 @@ public final class ForeignOutput implements DirectoryOutput {
     /** Moves exactly these files into one directory, adds _SUCCESS, and checks the listing. Needs no receipt. */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
-        if (published() || kept.any() && storage.stat(adding + OPENED).isPresent()) {
+        if (published()
+                || kept.any() && storage.stat(adding + HiddenNames.SET_ASIDE).isPresent()) {
             return "";
         }
         storage.makeDirectories(ready());
@@ -338,7 +358,8 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         check(files, length);
         if (kept.any()) {
-            storage.makeDirectories(adding);
+            storage.makeDirectories(adding + BIN);
+            storage.makePrivate(adding + BIN);
             requireCanAdd();
         }
         FaultPoint.OUTPUT_READY.reached();
@@ -487,7 +508,7 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /** Returns false if this was done before, or if there is no directory to add to. */
     private boolean add() throws IOException {
-        String opened = adding + OPENED;
+        String opened = adding + HiddenNames.SET_ASIDE;
         try {
             if (storage.stat(opened).isEmpty()) {
                 if (storage.stat(ready()).isEmpty() || !requireCanAdd()) {
@@ -497,7 +518,8 @@ public final class ForeignOutput implements DirectoryOutput {
             }
             FaultPoint.OUTPUT_PUBLISHING.reached();
             if (storage.stat(ready()).isPresent()) {
-                merge(opened).run(adding);
+                // An earlier release has prepared no bin.
+                merge(opened).run(storage.stat(adding + BIN).isPresent() ? adding + BIN : adding);
                 storage.move(ready(), adding + "/" + UUID.randomUUID()); // only empty directories are left in it
             }
         } catch (RondoException e) {
@@ -509,6 +531,9 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     private void putBack(String opened) throws IOException {
+        if (storage.stat(opened).isPresent()) {
+            storage.deleteIfEmpty(destination); // as after mkdir -p in the script that repeats a dead run
+        }
         try {
             storage.move(opened, destination);
         } catch (FileAlreadyExistsException e) {
@@ -563,8 +588,8 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     private void removeOld() throws IOException {
-        if (storage.stat(old + OPENED).isPresent()) {
-            putBack(old + OPENED);
+        if (storage.stat(old + HiddenNames.SET_ASIDE).isPresent()) {
+            putBack(old + HiddenNames.SET_ASIDE);
         }
         storage.deleteTree(old);
     }

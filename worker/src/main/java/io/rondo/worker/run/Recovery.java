@@ -131,7 +131,7 @@ public final class Recovery {
                     "output-reserved",
                     "The output " + readable(uri) + " is reserved by the job " + holder.job()
                             + " of a cluster or of an earlier release, which has left no record here. If that job runs"
-                            + " no more, remove " + hiddenFiles(uri) + ".");
+                            + " no more, remove " + hiddenFiles(uri) + "." + warning(uri, holder));
         }
         return all;
     }
@@ -228,7 +228,7 @@ public final class Recovery {
                         "recovery-failed",
                         "The dead run " + readable(place.uri()) + " cannot be recovered: " + RunOutputs.reason(e)
                                 + ". Mend that and try again. To give the run up, remove that directory and the hidden"
-                                + " ones beside its outputs.",
+                                + " ones beside its outputs." + warnings(place),
                         e);
             }
         }
@@ -328,10 +328,28 @@ public final class Recovery {
                         "output-reserved",
                         "The output " + readable(uri) + " is reserved by a run whose record " + readable(holder.run())
                                 + " is not there. Mount that as the run had it. If it is lost and the run is dead,"
-                                + " remove " + hiddenFiles(uri) + ".");
+                                + " remove " + hiddenFiles(uri) + "." + warning(uri, holder));
             }
         } catch (IOException e) {
             LOG.debug("the reservation of {} cannot be read: {}", uri, e.toString());
+        }
+    }
+
+    private String warnings(RunPlace place) {
+        StringBuilder all = new StringBuilder();
+        recordOfLiving(new RunLog(place))
+                .ifPresent(run -> run.outputs().stream()
+                        .filter(output ->
+                                RunRecord.isDirectory(output) && output.kept().any())
+                        .forEach(output -> all.append(warning(output.uri(), run.owner()))));
+        return all.toString();
+    }
+
+    private String warning(String uri, ForeignOutput.Owner job) {
+        try {
+            return sites.output(uri) instanceof ForeignOutput files ? files.warningBeforeRemoval(job) : "";
+        } catch (RondoException e) {
+            return ""; // this machine lacks the storage, which the failure says
         }
     }
 

@@ -237,7 +237,9 @@ final class RunOutputs {
 
     /** Why a step has failed, as a clause. */
     static String reason(Exception e) {
-        if (e instanceof RondoException known && known.code().equals("destination-in-the-way")) {
+        if (e instanceof RondoException known
+                && known.code().equals("destination-in-the-way")
+                && known.getMessage().contains(". Move ")) {
             return known.getMessage()
                     .substring(0, known.getMessage().lastIndexOf(". Move ")); // the caller gives its own advice
         }

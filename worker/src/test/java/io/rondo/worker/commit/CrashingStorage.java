@@ -125,7 +125,7 @@ final class CrashingStorage implements OutputStorage {
     }
 
     @Override
-    public void makePrivate(String uri) {
-        throw new UnsupportedOperationException();
+    public void makePrivate(String uri) throws IOException {
+        storage.makePrivate(uri);
     }
 }

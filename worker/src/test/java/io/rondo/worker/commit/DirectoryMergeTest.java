@@ -16,6 +16,7 @@ import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,53 @@ class DirectoryMergeTest {
         Files.move(destination, destination.resolveSibling(".out.rondo-adding-" + ID + "/out"));
         output(disk).clean();
         assertMerged("");
+    }
+
+    private Path setAside() throws IOException {
+        return Files.move(destination, destination.resolveSibling(".out.rondo-adding-" + ID + "/out"));
+    }
+
+    @Test
+    void anEmptyDirectoryThatAScriptHasMadeAfterACrashGivesWay() throws IOException {
+        prepare();
+        setAside();
+        Files.createDirectory(destination);
+        finish();
+        assertMerged("");
+    }
+
+    @Test
+    void aDirectoryWithFilesDoesNotGiveWayAndCleaningDeletesNeither() throws IOException {
+        prepare();
+        setAside();
+        put("theirs");
+        assertThrows(RondoException.class, output(disk)::publish);
+        assertThrows(RondoException.class, output(disk)::clean);
+        Files.delete(destination.resolve("theirs"));
+        output(disk).clean();
+        assertMerged("");
+    }
+
+    @Test
+    void theNextJobSaysWhereTheFilesAre() throws IOException {
+        prepare();
+        Path aside = setAside();
+        ForeignOutput next = new ForeignOutput(
+                disk, new OutputTarget("out", destination.toUri().toString(), true), new ForeignOutput.Owner("2", "j"));
+        String refusal = assertThrows(RondoException.class, next::reserve).getMessage();
+        assertTrue(refusal.contains(aside.toString()), refusal);
+    }
+
+    @Test
+    void replacedFilesAreNotShownToThoseWhomTheirDirectoryKeptOut() throws IOException {
+        kept = Kept.OTHER_PARTITIONS;
+        prepare();
+        output(disk).publish();
+        Path adding = destination.resolveSibling(".out.rondo-adding-" + ID);
+        try (Stream<Path> all = Files.walk(adding)) {
+            Path bin = all.filter(Files::isRegularFile).findAny().orElseThrow().getParent();
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(bin)));
+        }
     }
 
     @Test

@@ -116,6 +116,40 @@ class RecoveryTest {
         }
     }
 
+    /** The run has committed, and died with all files of its output in a hidden directory, whose URI is returned. */
+    private String dieWhileAdding() throws IOException {
+        world.process().run("mem:/x/a", false);
+        world.mode = SaveMode.APPEND;
+        World.Runner dying = world.process();
+        dying.beforeEachChange(() -> {
+            if (!world.files.containsKey("mem:/x/a")) {
+                dying.dieAfter(0);
+            }
+        });
+        dying.run("mem:/x/a", false);
+        return "mem:/x/.a.rondo-adding-" + dying.submission().submission() + "/out";
+    }
+
+    @Test
+    void adviceToRemoveHiddenDirectoriesSavesTheOutputInThemFirst() throws IOException {
+        String aside = dieWhileAdding();
+        world.files.put("mem:/x/a", Optional.of(new byte[1]));
+        Executable recovery = () -> world.process().recover("mem:/x/a");
+        String blocked = assertThrows(RondoException.class, recovery).getMessage();
+        assertTrue(blocked.contains("Before you remove anything, move " + aside), blocked);
+
+        world.files.keySet().removeIf(path -> path.contains(".rondo-run-"));
+        String lost = assertThrows(RondoException.class, recovery).getMessage();
+        assertTrue(lost.contains("Before you remove anything, move " + aside), lost);
+    }
+
+    @Test
+    void anObstacleThatCannotBeMovedIsReportedToo() {
+        assertEquals(
+                "It may not be written",
+                RunOutputs.reason(RondoException.retryable("destination-in-the-way", "It may not be written.")));
+    }
+
     /** Runs a job until it has succeeded, as a scheduler would, checks the result, and returns how many runs died. */
     private static int deaths(String outputs, boolean overwrite, int first, int second) throws IOException {
         World world = new World();

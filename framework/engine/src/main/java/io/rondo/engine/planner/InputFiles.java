@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * unless the path contains them. An instance lists each directory once, and so does not see later changes.
  */
 final class InputFiles {
-    /** An output in a bucket may be replaced while it is listed. */
+    /** An output may be replaced or added to while it is listed. */
     private static final int MAX_LISTINGS = 3;
 
     private final Function<String, Storage> storages;
@@ -30,6 +31,7 @@ final class InputFiles {
     private Listings listings;
     private TableDirectories tables;
     private BucketOutputs outputs;
+    private Additions additions;
 
     /**
      * @param storages finds the storage of a URI
@@ -59,6 +61,7 @@ final class InputFiles {
         listings = new Listings();
         tables = new TableDirectories(listings);
         outputs = new BucketOutputs(listings);
+        additions = new Additions(listings);
     }
 
     /** A file or directory and its storage. */
@@ -72,6 +75,7 @@ final class InputFiles {
         for (int listing = 1; ; listing++) {
             try {
                 List<Found> files = listed(path);
+                additions.requireNoCommit();
                 outputs.requireSame(versions);
                 return files;
             } catch (BucketOutputs.Incomplete e) {
@@ -137,6 +141,7 @@ final class InputFiles {
     private Optional<Found> find(String path) throws IOException {
         String uri = resolve.apply(path);
         Storage storage = storages.apply(uri);
+        additions.requireInPlace(storage, uri);
         return listings.stat(storage, uri).map(entry -> new Found(storage, entry));
     }
 
@@ -157,6 +162,8 @@ final class InputFiles {
         if (above.contains(found.file().identity()) && !found.file().identity().isEmpty()) {
             return;
         }
+        additions.noteCommit(found);
+        additions.requireChildrenInPlace(found, name -> !hidden(name));
         tables.requireNoTable(found.storage(), found.file());
         List<String> way = new ArrayList<>(above);
         way.add(found.file().identity());
@@ -199,12 +206,16 @@ final class InputFiles {
         String prefix = GlobPattern.prefix(pattern);
         String text = GlobPattern.longestText(pattern);
         boolean named = withHidden || GlobPattern.wildcard(pattern) < 0 || hidden(pattern);
+        Predicate<String> matches =
+                called -> called.contains(text) && name.matcher(called).matches() && (named || !hidden(called));
         List<Found> children = new ArrayList<>();
         for (Found directory : directories) {
             if (directory.file().directory()) {
+                additions.noteCommit(directory);
+                additions.requireChildrenInPlace(directory, matches);
                 listings.beginningWith(prefix, directory.storage(), directory.file())
                         .forEach((called, child) -> {
-                            if (called.contains(text) && name.matcher(called).matches() && (named || !hidden(called))) {
+                            if (matches.test(called)) {
                                 children.add(new Found(directory.storage(), child));
                             }
                         });

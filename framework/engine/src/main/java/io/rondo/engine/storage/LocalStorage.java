@@ -16,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -146,12 +147,19 @@ public final class LocalStorage implements OutputStorage {
     private static Entry child(Path directory, String prefix, Path name) {
         Path path = directory.resolve(name);
         String text = name.toString();
-        try {
-            return entry(path, needsNoEscape(text) ? prefix + text : uri(path)); // Path.toUri asks the disk again
-        } catch (NoSuchFileException e) {
-            return null;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (int tries = 1; ; tries++) {
+            try {
+                return entry(path, needsNoEscape(text) ? prefix + text : uri(path)); // Path.toUri asks the disk again
+            } catch (NoSuchFileException e) {
+                // A job that adds to the directory renames it away and back, which must not hide its files.
+                if (!Files.isDirectory(directory)) {
+                    throw new UncheckedIOException(new NoSuchFileException(directory.toString()));
+                } else if (tries > 1) {
+                    return null;
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -318,6 +326,17 @@ public final class LocalStorage implements OutputStorage {
     @Override
     public void deleteTree(String uri) throws IOException {
         Disk.deleteTree(path(uri));
+    }
+
+    @Override
+    public void deleteIfEmpty(String directory) throws IOException {
+        try {
+            if (Files.isDirectory(path(directory), LinkOption.NOFOLLOW_LINKS)) {
+                Files.deleteIfExists(path(directory));
+            }
+        } catch (DirectoryNotEmptyException e) {
+            // It stays.
+        }
     }
 
     /** The owner of a new file is this user, also in a container that has no name for it. */

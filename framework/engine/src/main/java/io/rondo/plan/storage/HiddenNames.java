@@ -1,7 +1,9 @@
 package io.rondo.plan.storage;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names of the hidden directories beside an output on a file system, on which its writer and its readers agree. */
@@ -11,6 +13,14 @@ public final class HiddenNames {
 
     /** Comes before a submission's id in the name of the output that it has replaced. */
     public static final String OLD = "old-";
+
+    /** Comes before a submission's id in the name of the directory that it needs to add to the output. */
+    public static final String ADDING = "adding-";
+
+    /** Where the output lies in that directory while files are moved into it. */
+    public static final String SET_ASIDE = "/out";
+
+    private static final Pattern OF_ADDITION = Pattern.compile("(?s)\\.(.+)\\.rondo-" + ADDING + "[^.]+");
 
     /** An escaped byte in a URI. */
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
@@ -24,6 +34,11 @@ public final class HiddenNames {
     public static String beside(String output) {
         int name = output.lastIndexOf('/') + 1;
         return output.substring(0, name) + "." + shortened(output.substring(name)) + ".rondo-";
+    }
+
+    /** The name of the output, or the digest of a long one, if this is the name of a directory for adding to it. */
+    public static Optional<String> addedTo(String name) {
+        return Optional.of(OF_ADDITION.matcher(name)).filter(Matcher::matches).map(found -> found.group(1));
     }
 
     /**

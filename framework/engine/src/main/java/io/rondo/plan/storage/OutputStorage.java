@@ -53,6 +53,9 @@ public interface OutputStorage extends Storage {
     /** Deletes a file or directory tree, if it exists. */
     void deleteTree(String uri) throws IOException;
 
+    /** Deletes an empty directory, if the storage can do so without risking a file that arrives meanwhile. */
+    default void deleteIfEmpty(String directory) throws IOException {}
+
     /** Whether the entry exists, is no link, and belongs to the user of this process. */
     boolean isOwn(String uri) throws IOException;
 
