@@ -53,7 +53,7 @@ public final class IcebergSink<R extends Record> implements JointSink<Object, R>
     public void check(List<Origin<?, ?>> inputs) throws Exception {
         target.check(inputs.stream()
                 .filter(TableSource.class::isInstance)
-                .map(input -> ((TableSource<?>) input).table())
+                .map(input -> ((TableSource<?>) input).address())
                 .toList());
     }
 

@@ -78,7 +78,7 @@ record ForeignFiles(Table table) {
 
     /** The directory's name must be neither unescaped nor taken for a column. */
     private DataFiles.Builder stored(byte[] bytes, int rows) throws IOException {
-        String location = table.location() + "/data/name=a%20b c/" + UUID.randomUUID() + ".parquet";
+        String location = table.location() + "/data/name=a%20b c/pos=4/file_path=x/" + UUID.randomUUID() + ".parquet";
         try (OutputStream out = table.io().newOutputFile(location).create()) {
             out.write(bytes);
         }

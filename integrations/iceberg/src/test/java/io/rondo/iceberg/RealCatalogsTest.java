@@ -106,6 +106,13 @@ class RealCatalogsTest {
                 refused("no such table", () -> read(Iceberg.rest(uri), "db.other"));
                 refused("no namespace", () -> read(Iceberg.rest(uri), "other.t"));
 
+                IcebergTable written = Iceberg.rest(uri).table("made.t");
+                new Lake.Job<>(written.append(Item.class).creatingTable("bucket(2, id)"), items(0, 3)).run();
+                new Lake.Job<>(written.append(Item.class), items(3, 5)).run();
+                assertEquals(items(0, 5), read(Iceberg.rest(uri), "made.t"));
+                new Lake.Job<>(written.overwrite(Item.class), items(7, 9)).run();
+                assertEquals(items(7, 9), read(Iceberg.rest(uri), "made.t"));
+
                 System.setProperty("aws.secretAccessKey", "wrong");
                 refused("", () -> read(Iceberg.rest(uri), "db.t"));
                 readWithVendedKeys(cluster, new VendingFront(uri, objects));

@@ -27,11 +27,11 @@ class RestCommitTest extends TableCommitTest {
         server.close();
     }
 
-    /** The first makes the client throw CommitStateUnknownException, and the second answers a request that was sent twice. */
+    /** The first makes the client throw CommitStateUnknownException, and the others answer a request that was sent twice. */
     @Test
     void aCommitThatIsAnsweredWithAnErrorKeepsItsFilesAndIsNotRepeated() throws Exception {
         int jobs = 0;
-        for (int status : List.of(500, 409)) {
+        for (int status : List.of(500, 409, 400, 401, 403, 404)) {
             Job<Sale> job = append("NL").take(RESERVE, PUBLISH);
             server.falseStatus.set(status);
             job.take(PUBLISH, END);

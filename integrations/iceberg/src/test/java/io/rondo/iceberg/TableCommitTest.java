@@ -24,7 +24,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -116,6 +118,17 @@ class TableCommitTest {
         assertTable(1, 3, "overwritten");
         overwrite().run();
         assertTable(0, 4, "emptied");
+    }
+
+    @Test
+    void aCommitLeavesNoThreadOfTheLibrary() throws Exception {
+        append("NL").run();
+        Thread caller = Thread.currentThread();
+        Set<String> writers = ConcurrentHashMap.newKeySet();
+        Job<Sale> job = partitions("NL").take(RESERVE, PUBLISH);
+        withStorageThatActs(() -> writers.add(Thread.currentThread().getName()), () -> job.step(PUBLISH));
+        writers.remove(caller.getName());
+        assertEquals(Set.of("iceberg-manifests"), writers);
     }
 
     @Test

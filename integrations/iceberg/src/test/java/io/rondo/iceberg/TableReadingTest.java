@@ -427,6 +427,66 @@ class TableReadingTest {
     }
 
     @Test
+    void refusesAFormatThatItDoesNotKnow() {
+        create(ITEMS, 4);
+        refused("format version 4", () -> rows(subject.read(Item.class)));
+    }
+
+    @Test
+    void refusesSettingsForBucketsThatWouldHaveNoEffect() {
+        create(ITEMS, 2);
+        Iceberg lake = address.iceberg();
+        refused(
+                "AWS_ENDPOINT_URL",
+                () -> rows(lake.property("s3.endpoint", "http://127.0.0.1:1")
+                        .table("db.t")
+                        .read(Id.class)));
+        refused(
+                "s3.sse.type",
+                () -> lake.property("s3.sse.type", "kms")
+                        .table("db.t")
+                        .append(Item.class)
+                        .check(List.of()));
+    }
+
+    @Test
+    void readsAnEarlierSnapshotThatIsPartitionedByADroppedColumn() throws Exception {
+        create(ITEMS, 2);
+        table.updateSpec().addField("name").commit();
+        table.newAppend()
+                .appendFile(files.data(items(1, 2))
+                        .withPartitionValues(List.of("n1"))
+                        .build())
+                .commit();
+        IcebergScan then = subject.scan().snapshot(table.currentSnapshot().snapshotId());
+        table.updateSpec().removeField("name").commit();
+        table.updateSchema().deleteColumn("name").commit();
+        assertEquals(List.of(new Id(1)), rows(subject.read(Id.class)));
+        assertEquals(items(1, 2), rows(then.read(Item.class)));
+        files.append(List.of(new Id(2)));
+        assertEquals(items(1, 2), rows(then.read(Item.class)));
+        assertEquals(List.of(new Id(1), new Id(2)), rows(subject.read(Id.class)));
+    }
+
+    @Test
+    void skipsFilesOfAnEarlierSnapshotByTheColumnsThatItHad() throws Exception {
+        create(ITEMS, 2);
+        table.updateSpec().addField("name").commit();
+        table.newAppend()
+                .appendFile(files.data(items(1, 2))
+                        .withPartitionValues(List.of("n1"))
+                        .withMetrics(ids(1, 1, 1))
+                        .build())
+                .commit();
+        IcebergScan then = subject.scan().snapshot(table.currentSnapshot().snapshotId());
+        table.updateSchema().renameColumn("name", "label").commit();
+        Where one = Where.equalTo("name", "n1").and(Where.equalTo("id", 1));
+        assertEquals(items(1, 2), rows(then.where(one).read(Item.class)));
+        table.newAppend().commit();
+        assertEquals(items(1, 2), rows(then.where(one).read(Item.class)));
+    }
+
+    @Test
     void saysWhatIsMissing() throws Exception {
         create(ITEMS, 2);
         catalog.namespaces().createNamespace(Namespace.of("empty"));

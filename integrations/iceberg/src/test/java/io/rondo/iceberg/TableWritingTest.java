@@ -328,6 +328,9 @@ class TableWritingTest {
                         "cannot be partitioned by day(id)",
                         lake.table("absent").append(Id.class).creatingTable("day(id)"))
                 .forEach((words, sink) -> assertRefused(words, () -> sink.check(List.of())));
+        assertRefused(
+                "table of metadata",
+                () -> lake.table("ints.files").append(Id.class).check(List.of()));
         assertFalse(lake.catalog.catalog().tableExists(TableIdentifier.of("db", "absent")));
     }
 

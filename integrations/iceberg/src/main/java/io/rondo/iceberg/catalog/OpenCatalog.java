@@ -74,6 +74,11 @@ public final class OpenCatalog implements Closeable {
     }
 
     private void connectToDatabase(boolean writing) throws SQLException, InterruptedException {
+        if (properties.containsKey(VendedKeys.ENDPOINT) && !properties.containsKey(VendedKeys.KEY_ID)) {
+            throw new IllegalPlan("The property " + VendedKeys.ENDPOINT + " counts only with " + VendedKeys.KEY_ID
+                    + ". Leave it out, and name the endpoint as for any bucket: by AWS_ENDPOINT_URL, or in the"
+                    + " workers' file of buckets.");
+        }
         connections = new JobConnections(address.uri(), properties);
         if (!writing && !connections.holdsCatalogs()) {
             throw new IllegalPlan("The database holds no Iceberg catalog, and so no table. Check its URL.");

@@ -78,6 +78,15 @@ public final class StorageIo implements FileIO, SupportsStorageCredentials {
         return keys.grant(location).isPresent();
     }
 
+    /** Throws {@link IllegalPlan} if the catalog asks for an encryption that new files would not get. */
+    public void requireWritesAsAsked() {
+        String encryption = properties.getOrDefault("s3.sse.type", "none");
+        if (!encryption.equalsIgnoreCase("none")) {
+            throw new IllegalPlan("The catalog's property s3.sse.type is " + encryption + ", which Rondo does not"
+                    + " support. Make that encryption the bucket's default, and remove the property.");
+        }
+    }
+
     public Storage storage(String location) {
         return keys.storage(location).orElseGet(() -> storages.apply(Locations.uri(location)));
     }

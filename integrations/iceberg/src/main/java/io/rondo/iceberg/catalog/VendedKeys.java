@@ -19,7 +19,8 @@ import org.apache.iceberg.io.StorageCredential;
  * endpoint counts only with such a key, since the job's own keys must not go where a catalog says.
  */
 final class VendedKeys {
-    private static final String KEY_ID = "s3.access-key-id";
+    static final String ENDPOINT = "s3.endpoint";
+    static final String KEY_ID = "s3.access-key-id";
 
     private final Map<String, String> properties;
     private final List<StorageCredential> credentials;
@@ -50,7 +51,7 @@ final class VendedKeys {
             return Optional.empty();
         }
         return Optional.of(new BucketGrant(
-                config.getOrDefault("s3.endpoint", ""),
+                config.getOrDefault(ENDPOINT, ""),
                 config.getOrDefault("client.region", config.getOrDefault("s3.region", "us-east-1")),
                 config.get(KEY_ID),
                 config.getOrDefault("s3.secret-access-key", ""),

@@ -1,9 +1,10 @@
 package io.rondo.iceberg.read;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Increment;
 import io.rondo.formats.parquet.Condition;
 import io.rondo.formats.row.RowType;
+import io.rondo.iceberg.catalog.ManifestThreads;
+import io.rondo.iceberg.catalog.SupportedTables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,14 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Scan;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.TableScan;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.io.CloseableIterable;
@@ -26,9 +23,6 @@ import org.apache.iceberg.types.Types.NestedField;
 
 /** Pins a snapshot of a table, and finds the files that may have rows for a condition. */
 record ScanPlanner(Table table, Version version, RowType<?> type, Condition condition) {
-    /** Manifests are small, so reading them is mostly waiting for the storage. */
-    private static final int THREADS = 8;
-
     /** Manifests are read side by side, but equal tables must give equal splits. */
     private static final Comparator<FileScanTask> OLDEST_FIRST = Comparator.<FileScanTask>comparingLong(
                     task -> Objects.requireNonNullElse(task.file().dataSequenceNumber(), 0L))
@@ -36,11 +30,7 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
 
     /** @param after empty for all rows */
     Increment<TableSplit> plan(Optional<Position> after, long splitLength) throws IOException {
-        if (!(table instanceof BaseTable)) {
-            throw new IllegalPlan("It is a table of metadata, which Rondo does not read.");
-        } else if (table.properties().containsKey(TableProperties.ENCRYPTION_TABLE_KEY)) {
-            throw new IllegalPlan("The table is encrypted, which Rondo does not support.");
-        }
+        SupportedTables.require(table);
         Optional<Snapshot> end = version.in(table);
         List<Optional<NestedField>> columns = RecordFit.columns(type, version.schema(table));
         after.ifPresent(position -> position.requireOnlyAppends(table, end));
@@ -56,24 +46,17 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
     }
 
     private List<FileScanTask> files(OptionalLong start, long end, Expression filter) throws IOException {
-        // The library's own pool would keep its threads, and with them the job's classes.
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
-            Thread thread = new Thread(work, "iceberg-planning");
-            thread.setDaemon(true);
-            return thread;
-        });
         List<FileScanTask> files = new ArrayList<>();
-        try (CloseableIterable<FileScanTask> found = start.isPresent()
-                ? planned(
-                        table.newIncrementalAppendScan()
-                                .fromSnapshotExclusive(start.getAsLong())
-                                .toSnapshot(end),
-                        filter,
-                        threads)
-                : planned(whole(end), filter, threads)) {
+        try (ManifestThreads threads = new ManifestThreads();
+                CloseableIterable<FileScanTask> found = start.isPresent()
+                        ? planned(
+                                table.newIncrementalAppendScan()
+                                        .fromSnapshotExclusive(start.getAsLong())
+                                        .toSnapshot(end),
+                                filter,
+                                threads)
+                        : planned(whole(end), filter, threads)) {
             found.forEach(files::add);
-        } finally {
-            threads.shutdownNow();
         }
         files.sort(OLDEST_FIRST);
         return files;
@@ -90,7 +73,7 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
     }
 
     private static <S extends Scan<S, FileScanTask, ?>> CloseableIterable<FileScanTask> planned(
-            S scan, Expression filter, ExecutorService threads) {
-        return scan.filter(filter).ignoreResiduals().planWith(threads).planFiles();
+            S scan, Expression filter, ManifestThreads threads) {
+        return scan.filter(filter).ignoreResiduals().planWith(threads.pool()).planFiles();
     }
 }

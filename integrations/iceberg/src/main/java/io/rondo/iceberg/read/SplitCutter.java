@@ -8,7 +8,9 @@ import io.rondo.iceberg.read.TableSplit.Field;
 import io.rondo.iceberg.read.TableSplit.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.iceberg.ContentFile;
@@ -37,6 +39,7 @@ final class SplitCutter {
     private final long splitLength;
     private final Optional<NameMapping> mapping;
     private final List<Field> fields = new ArrayList<>();
+    private final Map<Integer, Type> types = new HashMap<>();
     private final List<TableSplit> splits = new ArrayList<>();
     private final List<Piece> pieces = new ArrayList<>();
     private long bytes;
@@ -53,6 +56,7 @@ final class SplitCutter {
 
     private void addField(NestedField column) {
         Type type = column.type();
+        types.put(column.fieldId(), type);
         List<NestedField> members = type.isNestedType() ? type.asNestedType().fields() : List.of();
         fields.add(new Field(
                 column.fieldId(),
@@ -130,8 +134,10 @@ final class SplitCutter {
         List<PartitionField> parts = task.spec().fields();
         for (int i = 0; i < parts.size(); i++) {
             int id = parts.get(i).sourceId();
-            if (parts.get(i).transform().isIdentity() && fields.stream().anyMatch(field -> field.id() == id)) {
-                Type type = task.spec().partitionType().fields().get(i).type();
+            if (parts.get(i).transform().isIdentity() && types.containsKey(id)) {
+                Type now = task.spec().partitionType().fields().get(i).type();
+                boolean dropped = now.typeId() == Type.TypeID.UNKNOWN; // since the snapshot that is read
+                Type type = dropped ? types.get(id) : now;
                 constants.add(new Constant(id, Value.of(type, task.partition().get(i, Object.class))));
             }
         }

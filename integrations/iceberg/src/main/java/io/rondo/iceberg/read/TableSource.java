@@ -38,10 +38,6 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
         return address;
     }
 
-    public TableAddress table() {
-        return address;
-    }
-
     @Override
     public List<TableSplit> splits(long length) throws Exception {
         return splitsAfter(Optional.empty(), length).splits();

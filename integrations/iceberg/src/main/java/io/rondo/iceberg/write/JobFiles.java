@@ -8,25 +8,19 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
-import org.apache.iceberg.HasTableOperations;
+import java.util.function.Predicate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.io.PositionOutputStream;
 import org.apache.iceberg.util.LocationUtil;
 
-/** A directory within a table that only one job writes to. Its files are named relative to it. */
+/** A directory within a table that a job writes to. Its files are named relative to it. */
 record JobFiles(StorageIo storage, String directory) {
     /** Holds the job's data files, and until it is cleaned its reservation and its lists of files. */
     static JobFiles data(Table table, String job) {
         String standard = LocationUtil.stripTrailingSlash(table.location()) + "/data";
         String data = table.properties().getOrDefault(TableProperties.WRITE_DATA_LOCATION, standard);
         return new JobFiles(StorageIo.of(table), LocationUtil.stripTrailingSlash(data) + "/" + job);
-    }
-
-    /** Holds the manifests of the job's snapshot. */
-    static JobFiles manifests(Table table, String job) {
-        return new JobFiles(
-                StorageIo.of(table), ((HasTableOperations) table).operations().metadataFileLocation(job));
     }
 
     String location(String name) {
@@ -75,15 +69,17 @@ record JobFiles(StorageIo storage, String directory) {
     }
 
     /** A large file is an upload until it is closed. */
-    void abortUploads() throws IOException {
+    void abortUploads(Predicate<String> locations) throws IOException {
         if (storage.storage(directory) instanceof BucketStorage bucket) {
             for (BucketStorage.Upload upload : bucket.uploadsIn(directory)) {
-                bucket.abort(upload);
+                if (locations.test(upload.uri())) {
+                    bucket.abort(upload);
+                }
             }
         }
     }
 
-    /** Only for a job that is over, to which nothing of worth can be added meanwhile. */
+    /** Only for the data of a job that is over, to which nothing of worth can be added meanwhile. */
     void removeIfEmpty() throws IOException {
         if (!(storage.storage(directory) instanceof BucketStorage) && names().isEmpty()) {
             storage.delete(directory);

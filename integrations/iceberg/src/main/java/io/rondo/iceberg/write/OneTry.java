@@ -1,8 +1,10 @@
 package io.rondo.iceberg.write;
 
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.LocationProvider;
 
@@ -24,12 +26,13 @@ final class OneTry implements TableOperations {
 
     private final TableOperations table;
     private final TableMetadata loaded;
-    private final String manifestPrefix;
+    private final UnaryOperator<String> locations;
 
-    OneTry(TableOperations table, String manifestPrefix) {
+    /** @param locations gives the location of a manifest for the library's name */
+    OneTry(TableOperations table, UnaryOperator<String> locations) {
         this.table = table;
         this.loaded = table.current();
-        this.manifestPrefix = manifestPrefix;
+        this.locations = locations;
     }
 
     @Override
@@ -48,6 +51,8 @@ final class OneTry implements TableOperations {
             table.commit(base, changed);
         } catch (CommitFailedException e) {
             throw new Overtaken(e);
+        } catch (RuntimeException e) { // such as an expired token, after which the library would clean up too
+            throw new CommitStateUnknownException(e);
         }
     }
 
@@ -58,7 +63,7 @@ final class OneTry implements TableOperations {
 
     @Override
     public String metadataFileLocation(String name) {
-        return manifestPrefix + name;
+        return locations.apply(name);
     }
 
     @Override

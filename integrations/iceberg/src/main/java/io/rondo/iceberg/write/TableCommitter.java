@@ -2,6 +2,7 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -71,7 +72,7 @@ public final class TableCommitter implements Committer {
     }
 
     private interface Change {
-        void run(int tries) throws Exception;
+        void run() throws Exception;
     }
 
     /** @param sinks those of one table */
@@ -106,8 +107,8 @@ public final class TableCommitter implements Committer {
             }
         }
         if (files.names().stream().anyMatch(name -> name.startsWith(TableTarget.RESERVATION) && !own.contains(name))) {
-            throw new IllegalPlan("Another output of the job names the same table in another way. Make both from one"
-                    + " IcebergTable, or write the union of their records once.");
+            throw new IllegalPlan("Another output of the job names the same table in another way, or a table with the"
+                    + " same write.data.path. Make both from one IcebergTable, or give each table its own path.");
         }
         if (first.mode() != Mode.APPEND) {
             Snapshot current = table.currentSnapshot();
@@ -166,8 +167,8 @@ public final class TableCommitter implements Committer {
             }
             WrittenFile.end(list);
         }
-        untilNotOvertaken(tries ->
-                table.updateProperties().set(property(call), "prepared").commit());
+        untilNotOvertaken(
+                () -> table.updateProperties().set(property(call), "prepared").commit());
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
             files.delete(List.of(prepared.list()));
@@ -202,9 +203,9 @@ public final class TableCommitter implements Committer {
             return;
         }
         step(first, () -> {
-            untilNotOvertaken(tries -> {
+            untilNotOvertaken(() -> {
                 try {
-                    publish(load(), Prepared.parse(receipt), call + "." + tries);
+                    publish(load(), Prepared.parse(receipt));
                 } catch (IOException | RuntimeException e) {
                     Table now = load();
                     if (!isPublished(now)) {
@@ -217,8 +218,7 @@ public final class TableCommitter implements Committer {
         });
     }
 
-    /** @param tag begins the names of this try's manifests */
-    private void publish(Table table, Prepared prepared, String tag) throws IOException {
+    private void publish(Table table, Prepared prepared) throws IOException {
         requireSame(table, prepared.table);
         if (isPublished(table)) {
             return;
@@ -229,32 +229,32 @@ public final class TableCommitter implements Committer {
         JobFiles files = JobFiles.data(table, job);
         Publication publication =
                 Publication.of(prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, files);
-        String manifests = JobFiles.manifests(table, job).location(tag + "-");
+        JobManifests manifests = new JobManifests(table, job);
+        String tag = manifests.newTag();
         Transaction change = Transactions.newTransaction(
-                table.name(), new OneTry(((HasTableOperations) table).operations(), manifests));
+                table.name(),
+                new OneTry(((HasTableOperations) table).operations(), name -> manifests.location(name, tag)));
         SnapshotUpdate<?> update = publication.addTo(change);
         update.set(JOB, job);
         update.validateWith(ancestors ->
                 change.table().properties().containsKey(property(prepared.call)) && !isPublished(change.table()));
-        update.commit();
+        try (ManifestThreads threads = new ManifestThreads()) {
+            update.scanManifestsWith(threads.pool());
+            update.writeManifestsWith(threads.pool(), ManifestThreads.COUNT);
+            update.commit();
+        }
         change.updateProperties().set(publishedProperty(), tag).commit();
         change.commitTransaction();
     }
 
     /** For a late call, whose manifests the cleaning may have missed. */
     private void removeLostManifests(Table table) throws IOException {
-        JobFiles manifests = JobFiles.manifests(table, job);
-        Optional<String> winner = ownSnapshot(table).map(Snapshot::manifestListLocation);
-        if (winner.isPresent() && winner.get().startsWith(manifests.directory() + "/")) {
-            String name = winner.get().substring(manifests.directory().length() + 1);
-            keepOnly(manifests, name.substring(0, name.indexOf('-')));
+        JobManifests manifests = new JobManifests(table, job);
+        Optional<String> winner =
+                ownSnapshot(table).map(Snapshot::manifestListLocation).flatMap(manifests::tagOf);
+        if (winner.isPresent()) {
+            manifests.keepOnly(winner.get());
         }
-    }
-
-    private static void keepOnly(JobFiles manifests, String tag) throws IOException {
-        manifests.delete(manifests.names().stream()
-                .filter(name -> !name.startsWith(tag + "-"))
-                .toList());
     }
 
     private boolean isPublished(Table table) {
@@ -287,12 +287,10 @@ public final class TableCommitter implements Committer {
         files.delete(sinks.stream().map(TableTarget::reservation).toList());
         String winner = table.properties().get(publishedProperty());
         if (winner != null) {
-            JobFiles manifests = JobFiles.manifests(table, job);
-            manifests.abortUploads();
-            keepOnly(manifests, winner);
+            new JobManifests(table, job).keepOnly(winner);
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + "."));
-        files.abortUploads();
+        files.abortUploads(location -> true);
         Set<String> unwanted = new HashSet<>(files.names());
         if (published.isEmpty()) {
             files.delete(unwanted);
@@ -305,7 +303,7 @@ public final class TableCommitter implements Committer {
     }
 
     private void removeProperties(Predicate<String> unwanted) throws Exception {
-        untilNotOvertaken(tries -> {
+        untilNotOvertaken(() -> {
             Table table = load();
             List<String> keys =
                     table.properties().keySet().stream().filter(unwanted).toList();
@@ -333,7 +331,7 @@ public final class TableCommitter implements Committer {
     private static void untilNotOvertaken(Change change) throws Exception {
         for (int tries = 1; ; tries++) {
             try {
-                change.run(tries);
+                change.run();
                 return;
             } catch (CommitFailedException | OneTry.Overtaken e) {
                 if (tries == MAX_TRIES) {

@@ -5,6 +5,8 @@ import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.catalog.StorageIo;
+import io.rondo.iceberg.catalog.SupportedTables;
 import io.rondo.iceberg.catalog.TableAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -16,7 +18,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
@@ -35,8 +36,6 @@ import org.apache.iceberg.jdbc.JdbcCatalog;
 public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optional<List<String>> creation) {
     /** Begins the name of each file that stands for a sink's reservation. */
     static final String RESERVATION = "_reserved-";
-
-    private static final int NEWEST_FORMAT = 3;
 
     /** Has the record, so that a job can write records of two classes to one table. */
     public String name() {
@@ -146,14 +145,8 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
      * @throws IllegalPlan if the table cannot be written so
      */
     ColumnMapping columnsOf(Table table) {
-        int version = ((HasTableOperations) table).operations().current().formatVersion();
-        if (version > NEWEST_FORMAT) {
-            throw new IllegalPlan("The table has format version " + version + ", and Rondo writes versions 1 to "
-                    + NEWEST_FORMAT + ". Write it with another engine.");
-        } else if (table.properties().containsKey("encryption.key-id")) {
-            throw new IllegalPlan(
-                    "The table is encrypted, which Rondo does not support. Write it with another engine.");
-        }
+        SupportedTables.require(table);
+        StorageIo.of(table).requireWritesAsAsked();
         return ColumnMapping.of(row, table.schema());
     }
 

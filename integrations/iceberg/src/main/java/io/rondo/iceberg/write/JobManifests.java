@@ -1,0 +1,66 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.iceberg.catalog.StorageIo;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.util.LocationUtil;
+
+/**
+ * The manifests and manifest lists of a job's tries to publish. Table buckets take only the library's names, which have
+ * a UUID. So that UUID is the try's tag: it begins alike for all tries of a job, and ends at random.
+ */
+final class JobManifests {
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** The length of a UUID's text before its last group. */
+    private static final int JOB_PART = 24;
+
+    private final JobFiles metadata;
+    private final String jobPart;
+
+    JobManifests(Table table, String job) {
+        String directory = ((HasTableOperations) table).operations().metadataFileLocation("");
+        metadata = new JobFiles(StorageIo.of(table), LocationUtil.stripTrailingSlash(directory));
+        jobPart = UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .substring(0, JOB_PART);
+    }
+
+    String newTag() {
+        return jobPart + UUID.randomUUID().toString().substring(JOB_PART);
+    }
+
+    /** Where a try puts the file for which the library has chosen a name. */
+    String location(String name, String tag) {
+        Matcher uuid = UUID_TEXT.matcher(name);
+        return metadata.location(uuid.find() ? uuid.replaceFirst(tag) : tag + "-" + name);
+    }
+
+    /** Empty if no try of this job has written the file. */
+    Optional<String> tagOf(String location) {
+        return UUID_TEXT
+                .matcher(location.substring(location.lastIndexOf('/') + 1))
+                .results()
+                .map(MatchResult::group)
+                .filter(tag -> tag.startsWith(jobPart))
+                .findFirst();
+    }
+
+    /** Removes what the job's other tries have written. */
+    void keepOnly(String winner) throws IOException {
+        metadata.abortUploads(location -> hasLost(location, winner));
+        metadata.delete(
+                metadata.names().stream().filter(name -> hasLost(name, winner)).toList());
+    }
+
+    private boolean hasLost(String location, String winner) {
+        return tagOf(location).filter(tag -> !tag.equals(winner)).isPresent();
+    }
+}
