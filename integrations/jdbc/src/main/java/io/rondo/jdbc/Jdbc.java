@@ -65,7 +65,8 @@ public final class Jdbc {
 
     /**
      * The same database, to which a job has at most so many connections at once, over all its tasks and tables. Tasks
-     * wait for their turn. In PostgreSQL and MariaDB, all jobs of one user that have a limit share it.
+     * wait for their turn. In PostgreSQL and MariaDB, all jobs of one user that have a limit share it. The server may
+     * count more for an instant: one that is just closing, or that asks whether it is its turn.
      *
      * @throws IllegalPlan if it is less than 1
      */

@@ -29,6 +29,10 @@ record JdbcUrl(String text) {
             throw new IllegalPlan("PostgreSQL takes user and password as parameters:"
                     + " jdbc:postgresql://host/name?user=ann&password=…");
         }
+        if (text.matches("(?s)jdbc:mariadb:(\\w+:)?//[^/=]*:[^=]*@.*")) { // the driver would show it as a bad port
+            throw new IllegalPlan(
+                    "MariaDB takes user and password as parameters: jdbc:mariadb://host/name?user=ann&password=…");
+        }
     }
 
     Dialect dialect() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds out whether a row has the same key each time a query runs, since each task runs it again. It follows the key's
@@ -32,8 +33,16 @@ final class KeyOrigin {
             + " uuid_short sys_guid newid gen_random_uuid uuid_generate_v1 uuid_generate_v4 uuidv4 uuidv7 nextval"
             + " clock_timestamp rownum");
     private static final Set<String> NUMBERING = words("row_number ntile");
-    private static final Set<String> UNSTEADY =
-            words("over ordinality now sysdate current_timestamp current_date current_time localtimestamp");
+    private static final Set<String> UNSTEADY = words("over ordinality");
+    private static final Set<String> CLOCK_WORDS = words("current_timestamp current_date current_time localtimestamp"
+            + " localtime sysdate utc_date utc_time utc_timestamp");
+    private static final Set<String> CLOCK_FUNCTIONS =
+            words("now curdate curtime clock_timestamp statement_timestamp transaction_timestamp");
+
+    /** These read the clock if they get no time, or SQLite's {@code 'now'}. */
+    private static final Set<String> TIME_FUNCTIONS =
+            words("date time datetime julianday unixepoch strftime unix_timestamp");
+
     private static final Set<String> NO_ORDER = words("select null true false asc desc");
     private static final Set<String> AFTER_LIST = words("from union except intersect where order limit )");
 
@@ -121,7 +130,9 @@ final class KeyOrigin {
                     || (called && NUMBERING.contains(word) && !isOrdered(expression, i + 1, statement))
                     || word.equals(":=")) {
                 return Kind.MADE_UP;
-            } else if (UNSTEADY.contains(word) || (called && volatileFunctions.contains(plain(word)))) {
+            } else if (UNSTEADY.contains(word)
+                    || readsClock(expression, i)
+                    || (called && volatileFunctions.contains(plain(word)))) {
                 kind = Kind.COMPUTED;
             } else if (!called && !at(expression, i + 1).equals(".")) {
                 kind = kind.or(kinds.getOrDefault(plain(word), Kind.STABLE));
@@ -131,6 +142,22 @@ final class KeyOrigin {
             }
         }
         return kind;
+    }
+
+    static boolean readsClock(String expression) {
+        List<String> words = SqlWords.of(expression);
+        return IntStream.range(0, words.size()).anyMatch(i -> readsClock(words, i));
+    }
+
+    private static boolean readsClock(List<String> words, int index) {
+        String word = words.get(index);
+        if (!at(words, index + 1).equals("(")) {
+            return CLOCK_WORDS.contains(word);
+        } else if (TIME_FUNCTIONS.contains(word)) {
+            List<String> arguments = within(words, index + 1);
+            return arguments.isEmpty() || arguments.contains("'now'");
+        }
+        return CLOCK_WORDS.contains(word) || CLOCK_FUNCTIONS.contains(word);
     }
 
     /** Whether the window after a function's arguments is ordered by more than constants. */

@@ -74,16 +74,9 @@ final class MariaDbServer extends Server {
                         "SELECT 1 FROM information_schema.tables WHERE table_schema = ? AND table_name = ?",
                         name.group(1) == null
                                 ? session.texts("SELECT DATABASE()").get(0)
-                                : unquoted(name.group(1)),
-                        unquoted(name.group(2)))
+                                : SqlWords.name(name.group(1)),
+                        SqlWords.name(name.group(2)))
                 .isEmpty();
-    }
-
-    private static String unquoted(String part) {
-        String quote = part.substring(0, 1);
-        return quote.equals("`") || quote.equals("\"")
-                ? part.substring(1, part.length() - 1).replace(quote + quote, quote)
-                : part;
     }
 
     @Override

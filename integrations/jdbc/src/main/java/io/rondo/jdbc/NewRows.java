@@ -111,9 +111,10 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
     }
 
     private Optional<Increment<Split>> cut(
-            Key key, Optional<Watermark> last, List<String> greatest, long length, String snapshot)
+            Key key, Optional<Watermark> stored, List<String> greatest, long length, String snapshot)
             throws SQLException {
         Relation relation = key.relation();
+        Optional<Watermark> last = stored.isPresent() ? Optional.of(pastOnlyRow(key, stored.get())) : stored;
         long passed = last.isPresent() ? countPassed(key, last.get()) : 0;
         Clause ahead = ahead(key, last);
         Clause atLast =
@@ -151,8 +152,15 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
                         : Optional.of(Stream.concat(seenAtGreatest.stream(), heldBack ? Stream.empty() : taken.stream())
                                 .toList()),
                 passed + relation.count(closed ? rows : below));
+        // The next run takes an id's only row for read, so this one must read it even if its hash has changed.
+        Clause byHash = seenAtGreatest.isEmpty() && hasOneRowOfId(key, atGreatest)
+                ? atGreatest
+                        .plus(" AND 1 < (")
+                        .plus(relation.select(Clause.of("COUNT(*)"), atGreatest))
+                        .plus(")")
+                : atGreatest;
         RowRange.Edges edges = new RowRange.Edges(
-                ties.identity(), atLast, seen, tooMany ? NEVER : atGreatest, tooMany ? List.of() : taken);
+                ties.identity(), atLast, seen, tooMany ? NEVER : byHash, tooMany ? List.of() : taken);
         RowRange.Order order = TableSource.order(key, List.of(column), rows);
         // The bounds lie strictly between the two values, so only the first and the last range meet them.
         List<Clause> ranges = key.ranges(between, rowsBetween, all.wantedSplits(rowsBetween, length, snapshot));
@@ -163,6 +171,19 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
             splits.add(new RowRange(i, rows.and(ranges.get(i)), share, order, snapshot, own));
         }
         return Optional.of(new Increment<>(splits, next.text()));
+    }
+
+    /** Without a primary key, an update changes a row's hash. The only row with an id is still the one that was read. */
+    private static Watermark pastOnlyRow(Key key, Watermark last) throws SQLException {
+        boolean same = last.seen().filter(hashes -> hashes.size() == 1).isPresent()
+                && hasOneRowOfId(key, key.compared("=", List.of(last.value())));
+        return same ? new Watermark(last.value(), Optional.empty(), last.passed() + 1) : last;
+    }
+
+    private static boolean hasOneRowOfId(Key key, Clause value) throws SQLException {
+        return key.relation().primaryKey().isEmpty()
+                && key.isWhole(value)
+                && key.relation().count(value) == 1;
     }
 
     /** Reports rows that have appeared behind the position. Which ones they are is not known. */

@@ -14,8 +14,15 @@ import java.util.concurrent.Callable;
  * numbered locks in the server, which end with their connection however its owner dies.
  */
 final class Slot implements Closeable {
-    private static final Map<String, Integer> TAKEN_HERE = new HashMap<>();
+    private static final Map<Pool, Integer> TAKEN_HERE = new HashMap<>();
     private static final long LOCAL_WAIT_MILLIS = 1_000;
+
+    /** Each limit is counted apart, since the snapshots of a higher one could fill a lower one for ever. */
+    private record Pool(String url, int limit) {
+        Pool(Database database) {
+            this(database.url().toString(), database.limits().connections());
+        }
+    }
 
     private final Database database;
     private Session session;
@@ -51,14 +58,14 @@ final class Slot implements Closeable {
         synchronized (TAKEN_HERE) {
             boolean free = takenHere(database) < database.limits().connections() - spared;
             if (free) {
-                TAKEN_HERE.merge(database.url().toString(), 1, Integer::sum);
+                TAKEN_HERE.merge(new Pool(database), 1, Integer::sum);
             }
             return free;
         }
     }
 
     private static int takenHere(Database database) {
-        return TAKEN_HERE.getOrDefault(database.url().toString(), 0);
+        return TAKEN_HERE.getOrDefault(new Pool(database), 0);
     }
 
     /** Waits a while if this process has all slots, and returns whether it had. */
@@ -121,7 +128,7 @@ final class Slot implements Closeable {
             }
         } finally {
             synchronized (TAKEN_HERE) {
-                TAKEN_HERE.compute(database.url().toString(), (url, taken) -> taken == 1 ? null : taken - 1);
+                TAKEN_HERE.compute(new Pool(database), (pool, taken) -> taken == 1 ? null : taken - 1);
                 TAKEN_HERE.notifyAll();
             }
         }

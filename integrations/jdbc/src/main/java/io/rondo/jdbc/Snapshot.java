@@ -50,6 +50,9 @@ record Snapshot(Slot slot, String id) implements Closeable {
         boolean usable = false;
         try {
             if (slot.isEmpty()) {
+                if (database.limits().connections() > 1) { // with one, a table is read by a single task
+                    warnOfNone(database, "The connections that Jdbc.maxConnections allows are in use.");
+                }
                 return Optional.empty();
             }
             Session session = slot.get().session();

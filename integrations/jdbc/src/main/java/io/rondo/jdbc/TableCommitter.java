@@ -234,7 +234,11 @@ final class TableCommitter implements Committer {
                             + " job published them more than a week ago.");
                 }
             });
-        } catch (IllegalPlan e) {
+        } catch (SQLException | IllegalPlan e) {
+            if (e instanceof SQLException failure && Outage.passes(failure)) {
+                throw failure;
+            }
+            marker.requireNoLaterCall(call);
             throw new IllegalPlan(
                     "The job has committed, but its rows are not published yet: " + e.getMessage()
                             + "\nRemove the cause, and the next try publishes them. To do without them, run "

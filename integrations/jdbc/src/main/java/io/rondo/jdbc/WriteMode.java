@@ -47,11 +47,15 @@ public final class WriteMode {
      *
      * @param condition SQL about the columns that the job writes, such as {@code day = '2024-05-01'}; it goes into
      *     statements as it is
-     * @throws IllegalPlan if it is blank
+     * @throws IllegalPlan if it is blank, or reads the clock as {@code current_date} does
      */
     public static WriteMode replaceWhere(String condition) {
         if (condition.isBlank()) {
             throw new IllegalPlan("The condition of replaceWhere is empty. To replace all rows, use replaceAll().");
+        }
+        if (KeyOrigin.readsClock(condition)) {
+            throw new IllegalPlan("The condition " + condition + " reads the clock, so a commit that is finished"
+                    + " later would delete the rows of another day. Put the date itself into the condition.");
         }
         return new WriteMode(condition, List.of(), List.of(), false);
     }

@@ -43,6 +43,7 @@ class JdbcUrlTest {
             strings = {
                 "postgres://ann:secret@db",
                 "jdbc:postgresql://ann:secret@db/shop",
+                "jdbc:mariadb://ann:secret@db/shop",
                 "jdbc:postgresql://db/shop;password=secret",
                 "jdbc:postgresql://db/shop?password=%secret"
             })

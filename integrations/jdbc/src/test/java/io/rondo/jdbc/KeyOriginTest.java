@@ -27,6 +27,9 @@ class KeyOriginTest {
             COMPUTED | k | (SELECT row_number() OVER w k FROM t WINDOW w AS (ORDER BY a)) q
             COMPUTED | k | (SELECT own(a) k FROM t) q
             COMPUTED | k | (SELECT now() - a k FROM t) q
+            COMPUTED | k | (SELECT julianday('now') - a k FROM t) q
+            COMPUTED | k | (SELECT unix_timestamp() - a k FROM t) q
+            STABLE | k | (SELECT unix_timestamp(a) k FROM t) q
             STABLE | id | (SELECT * FROM (SELECT id, row_number() OVER () n FROM t) i WHERE n = 1) q
             STABLE | a | (SELECT a, random() FROM t) q (a, k)
             STABLE | k | (SELECT concat('random()', a) /* random() */ AS k FROM t WHERE random() < 0.5) q

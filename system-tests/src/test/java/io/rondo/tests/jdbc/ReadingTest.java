@@ -50,6 +50,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -431,6 +432,20 @@ class ReadingTest {
         }
     }
 
+    @Test
+    @Timeout(20)
+    void aSnapshotDoesNotTakeTheOnlyConnectionOfAnotherLimit() throws Exception {
+        fill(Kind.POSTGRES, "mixed", ROWS);
+        Jdbc database = jdbc(Kind.POSTGRES);
+        try (HeldResources held = new HeldResources()) {
+            Planned.of(database.rows("mixed", Row.class), held);
+            assertEquals(
+                    upTo(ROWS),
+                    Planned.of(database.maxConnections(1).rows("mixed", Row.class), held)
+                            .rows());
+        }
+    }
+
     record Wide(int n, String pad) {}
 
     /** The rows are more than sockets hold, so the break comes in their midst. */
@@ -681,6 +696,23 @@ class ReadingTest {
         sql(kind, "INSERT INTO ids SELECT n, n FROM " + numbers(kind, 5000));
         assertEquals(upTo(5000), runs.next(() -> DATABASES.client(kind, "INSERT INTO ids VALUES (9, 9999);")));
         assertEquals(List.of(9), runs.next());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRowWithTheGreatestIdOfAQueryIsReadOnceThoughItChanges(Kind kind) throws Exception {
+        sql(kind, "CREATE TABLE tickets (n int, k int, step int); INSERT INTO tickets VALUES (1, 1, 0), (2, 2, 0)");
+        Callable<?> change = () -> DATABASES.client(kind, "UPDATE tickets SET step = step + 1;");
+        Runs runs = new Runs(jdbc(kind), "(SELECT * FROM tickets) q");
+        assertEquals(List.of(1, 2), runs.next());
+        change.call();
+        assertEquals(List.of(), runs.next());
+        sql(kind, "INSERT INTO tickets VALUES (3, 3, 0)");
+        assertEquals(List.of(3), runs.next(change));
+        assertEquals(List.of(), runs.next());
+        sql(kind, "INSERT INTO tickets VALUES (4, 4, 0)");
+        assertEquals(List.of(4), runs.next(() -> DATABASES.client(kind, "INSERT INTO tickets VALUES (5, 4, 0);")));
+        assertEquals(List.of(5), runs.next());
     }
 
     private static void assertOpenTransactionIsAwaited(Kind kind, String key, String first, String last)

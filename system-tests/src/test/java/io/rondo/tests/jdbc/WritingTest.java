@@ -197,6 +197,20 @@ class WritingTest {
     }
 
     @Test
+    void aFullDiskAfterTheDecisionIsExplained() throws Exception {
+        use(Kind.POSTGRES);
+        try (Job<Sale> job = job(APPEND)) {
+            job.prepare(List.of(sale(3, "NL", 3)));
+            schema.sql("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';"
+                    + " CREATE TRIGGER fails BEFORE INSERT ON sales EXECUTE FUNCTION fail()");
+            assertRefused("not published yet.*disk_full.*UPDATE rondo_commits", job::publish);
+            schema.sql("DROP TRIGGER fails ON sales");
+            job.publish();
+        }
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 3 new");
+    }
+
+    @Test
     void aModeThatCannotWorkIsRefusedWhenTheProgramIsDefined() {
         Jdbc shop = Jdbc.database("jdbc:sqlite:unused.db");
         assertRefused("Choose among id, country", () -> shop.table("t", Sale.class, WriteMode.upsert("key")));
@@ -206,6 +220,10 @@ class WritingTest {
         assertRefused(
                 "cannot add",
                 () -> shop.table("t", Sale.class, WriteMode.upsert("id").adding("id")));
+        for (String moving : List.of("day = CURRENT_DATE", "at > now() - 1", "day = curdate()", "day = date('now')")) {
+            assertRefused("another day", () -> WriteMode.replaceWhere(moving));
+        }
+        WriteMode.replaceWhere("now = 'now' AND state IN ('now', 'current_date')");
         assertRefused("Only an upsert", () -> APPEND.adding("amount"));
         assertRefused("not to jdbc:h2", () -> Jdbc.database("jdbc:h2:mem:").table("t", Sale.class));
     }
