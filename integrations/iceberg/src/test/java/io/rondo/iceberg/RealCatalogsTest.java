@@ -25,6 +25,9 @@ import io.rondo.testing.s3.ObjectServer;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +50,7 @@ class RealCatalogsTest {
             long from = Long.parseLong(args.get(2));
             plan.read(Range.of(Long.parseLong(args.get(3)) - from, 1))
                     .mapWithKey((number, nothing) -> new Item(from + number, "n" + (from + number)))
-                    .write(lake.table("db.t").append(Item.class).creatingTable("bucket(2, id)"));
+                    .write(lake.table(args.get(4)).append(Item.class).creatingTable("bucket(2, id)"));
         }
     }
 
@@ -81,8 +84,8 @@ class RealCatalogsTest {
             String url = database.address() + "?sslmode=disable&user=etl";
             Iceberg lake = Iceberg.jdbc(url, "rondo:/warehouse").password(() -> Postgres.PASSWORD);
             refused("holds no Iceberg catalog", () -> read(lake, "db.t"));
-            cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 0, 3));
-            cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 3, 5));
+            cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 0, 3, "db.t"));
+            cluster.run(TestJob.of(Appends.class, url, "rondo:/warehouse", 3, 5, "db.t"));
             assertEquals(items(0, 5), read(lake, "db.t"));
             refused("no such table", () -> read(lake, "db.other"));
             assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t"))
@@ -105,6 +108,7 @@ class RealCatalogsTest {
                 assertEquals(items(0, 3), read(Iceberg.rest(uri), "db.t"));
                 refused("no such table", () -> read(Iceberg.rest(uri), "db.other"));
                 refused("no namespace", () -> read(Iceberg.rest(uri), "other.t"));
+                writeToTableBucket(cluster, uri);
 
                 IcebergTable written = Iceberg.rest(uri).table("made.t");
                 new Lake.Job<>(written.append(Item.class).creatingTable("bucket(2, id)"), items(0, 3)).run();
@@ -118,6 +122,25 @@ class RealCatalogsTest {
                 readWithVendedKeys(cluster, new VendingFront(uri, objects));
             }
         }
+    }
+
+    /** A table bucket takes only the names that Iceberg's library gives, and no directory in {@code metadata/}. */
+    private static void writeToTableBucket(MiniCluster cluster, String uri) throws Exception {
+        cluster.run(TestJob.of(Appends.class, uri, "unused", 0, 3, "db.w"));
+        cluster.run(TestJob.of(Appends.class, uri, "unused", 3, 5, "db.w"));
+        assertEquals(items(0, 5), read(Iceberg.rest(uri), "db.w"));
+
+        IcebergTable written = Iceberg.rest(uri).table("db.w");
+
+        try (OpenCatalog catalog = new TestCatalog(uri, "unused").open(cluster.storages()::of)) {
+            Table table = catalog.catalog().loadTable(TableIdentifier.of("db", "w"));
+            table.updateProperties()
+                    .set(TableProperties.WRITE_METADATA_LOCATION, table.location() + "/metadata/below")
+                    .commit();
+        }
+        Lake.Job<Item> denied = new Lake.Job<>(written.append(Item.class), items(0, 1));
+        refused("metadata/below", () -> denied.step(Lake.Job.RESERVE));
+        denied.abort();
     }
 
     private void readWithVendedKeys(MiniCluster cluster, VendingFront front) throws Exception {

@@ -46,6 +46,19 @@ record JobFiles(StorageIo storage, String directory) {
         }
     }
 
+    /** Creates an empty file, unless it exists. */
+    void ensure(String name) throws IOException {
+        try {
+            if (!has(name)) {
+                write(name, "");
+            }
+        } catch (IOException | RuntimeException e) {
+            if (!has(name)) { // else another call has made it meanwhile
+                throw e;
+            }
+        }
+    }
+
     String read(String name) throws IOException {
         try (InputStream in = open(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -1,8 +1,11 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.iceberg.catalog.StorageIo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.MatchResult;
@@ -51,6 +54,30 @@ final class JobManifests {
                 .map(MatchResult::group)
                 .filter(tag -> tag.startsWith(jobPart))
                 .findFirst();
+    }
+
+    /** Writes and removes a file of each kind, so that a storage that refuses them does so before the decision. */
+    void probe() throws IOException {
+        for (String name : probes()) {
+            metadata.ensure(name);
+        }
+        metadata.delete(probes());
+    }
+
+    /** For a job that was killed while it probed. */
+    void removeProbes() throws IOException {
+        try {
+            metadata.delete(probes());
+        } catch (RondoException e) {
+            if (e.kind() != ErrorKind.USER) { // a storage that refuses a name also refuses to delete it
+                throw e;
+            }
+        }
+    }
+
+    private List<String> probes() {
+        String tag = jobPart + "000000000000";
+        return List.of(tag + "-m0.avro", "snap-0-0-" + tag + ".avro");
     }
 
     /** Removes what the job's other tries have written. */

@@ -102,14 +102,13 @@ public final class TableCommitter implements Committer {
         List<String> own = new ArrayList<>();
         for (TableTarget sink : sinks) {
             own.add(sink.reservation());
-            if (!files.has(sink.reservation())) {
-                createReservation(files, sink.reservation());
-            }
+            files.ensure(sink.reservation());
         }
         if (files.names().stream().anyMatch(name -> name.startsWith(TableTarget.RESERVATION) && !own.contains(name))) {
             throw new IllegalPlan("Another output of the job names the same table in another way, or a table with the"
                     + " same write.data.path. Make both from one IcebergTable, or give each table its own path.");
         }
+        new JobManifests(table, job).probe();
         if (first.mode() != Mode.APPEND) {
             Snapshot current = table.currentSnapshot();
             files.write(START + call, table.uuid() + (current == null ? "" : " " + current.snapshotId()));
@@ -118,16 +117,6 @@ public final class TableCommitter implements Committer {
         if (ownSnapshot(load()).isPresent()) { // this call is late
             files.delete(own);
             files.removeIfEmpty();
-        }
-    }
-
-    private static void createReservation(JobFiles files, String name) throws IOException {
-        try {
-            files.write(name, "");
-        } catch (IOException | RuntimeException e) {
-            if (!files.has(name)) { // else another call has made it meanwhile
-                throw e;
-            }
         }
     }
 
@@ -288,6 +277,8 @@ public final class TableCommitter implements Committer {
         String winner = table.properties().get(publishedProperty());
         if (winner != null) {
             new JobManifests(table, job).keepOnly(winner);
+        } else {
+            new JobManifests(table, job).removeProbes();
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + "."));
         files.abortUploads(location -> true);
