@@ -178,7 +178,7 @@ class ConnectorsTest {
         JobStatus end =
                 cluster.outcome(job(new Ledger().failing("reserve", 100, away).failing("abort", 100, away)));
         assertEquals("connector-failed", end.failure().code());
-        assertTrue(end.note().startsWith("Something was left behind"), end.note());
+        assertTrue(end.note().startsWith("Something may be left behind"), end.note());
     }
 
     @Test

@@ -194,7 +194,7 @@ final class ReportHandler {
             case RETRY_FOREVER ->
                 records.add(new Noted(job.id(), OutputActionPlanner.blocked(failed.attempt()) + message));
             case SKIP -> {
-                records.add(new Noted(job.id(), "Something was left behind: " + message));
+                records.add(new Noted(job.id(), "Something may be left behind, since the cleanup failed: " + message));
                 records.add(new OutputStepDone(
                         job.id(), Job.outputOf(failed.attempt().task()), OutputStep.CLEANED, now));
             }
