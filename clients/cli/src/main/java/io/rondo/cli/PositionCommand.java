@@ -1,10 +1,12 @@
 package io.rondo.cli;
 
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
+import io.rondo.base.time.Clock;
 import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
@@ -21,6 +23,9 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.worker.run.Reservation;
+import io.rondo.worker.run.RunSites;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +67,9 @@ final class PositionCommand extends ClusterCommand {
         String path = call.arguments().get(0);
         if (!StoreUri.isInStore(path)) {
             String uri = new PathResolution(true).uri(path);
-            PositionDirectory position =
-                    new PositionDirectory(Storages.withoutStore().of(uri), uri);
-            return print(call.handler().run(line, position, position::remove));
+            Storages storages = Storages.withoutStore();
+            PositionDirectory position = new PositionDirectory(storages.of(uri), uri);
+            return print(call.handler().run(line, position, () -> remove(position, uri, storages)));
         }
         try (RemoteStore remote = openStore(line)) {
             String uri = new PathResolution(false, remote.addresses()).uri(path);
@@ -129,6 +134,21 @@ final class PositionCommand extends ClusterCommand {
                                         + " outputs keep what they have."
                                 : "There is no position at " + position + "."),
                 new JsonObject().with("position", position.toString()).with("removed", existed));
+    }
+
+    /** Under a reservation, or a run that has already checked the position would write it again. */
+    private static void remove(PositionDirectory position, String uri, Storages storages) {
+        position.requireFree();
+        if (!position.exists()) {
+            return;
+        }
+        try {
+            RunSites sites = new RunSites(storages::of, Settings.of(Map.of()), Clock.SYSTEM);
+            Reservation.during(sites, uri, "position-reset", position::remove);
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "position-unusable", "The position " + position + " cannot be used: " + e, e);
+        }
     }
 
     /** The store shows no reservation, but the master knows the outputs of its jobs. */

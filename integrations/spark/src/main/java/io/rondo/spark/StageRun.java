@@ -54,9 +54,7 @@ final class StageRun {
         this.watch = watch;
         this.attempts = attempts;
         this.description = driver.spark()
-                .broadcast(JobDescription.WIRE.encode(new JobDescription(
-                        submission,
-                        new JobFile(planned.splits(), planned.graph().sizes(), planned.positions()))));
+                .broadcast(JobDescription.WIRE.encode(new JobDescription(submission, JobFile.of(planned))));
         this.results = driver.spark().sc().collectionAccumulator();
     }
 

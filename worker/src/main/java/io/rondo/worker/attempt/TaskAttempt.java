@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planner.ReplacedInput;
 import io.rondo.engine.resources.AttemptTimer.Work;
 import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.resources.RecordLimits;
@@ -87,6 +88,9 @@ final class TaskAttempt implements TaskHost {
                 shuffles;
                 outputs) {
             try {
+                if (id.task() == 0) { // of each stage, since some are skipped
+                    checkReplacedInputs();
+                }
                 if (hasPositions() && id.task() == 0) {
                     PositionWriter.write(code, services.storages(), outputs);
                 }
@@ -95,6 +99,13 @@ final class TaskAttempt implements TaskHost {
             } catch (IOException e) {
                 throw shuffles.cause(e);
             }
+        }
+    }
+
+    /** No task runs before all outputs are reserved, so what is unchanged now stays so. */
+    private void checkReplacedInputs() throws IOException {
+        for (ReplacedInput replaced : code.file().replacedInputs()) {
+            replaced.requireUnchanged(services.storages().of(replaced.uri()));
         }
     }
 

@@ -86,7 +86,8 @@ public final class JobPlanner {
             List<InputSplit> splits,
             List<PlannedOutput> outputs,
             Map<String, String> settings,
-            List<PositionPiece> positions) {
+            List<PositionPiece> positions,
+            List<ReplacedInput> replacedInputs) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -119,6 +120,9 @@ public final class JobPlanner {
         InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
         Increments increments = increments(plan, request);
         boolean recovered = defined(plan, increments.uris(), listener);
+        List<String> inputs =
+                plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
+        List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
         increments.find(splitter, true); // only now, since a recovery may have moved a position
         increments.requireNews(listener::nothingNew);
         List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
@@ -130,8 +134,8 @@ public final class JobPlanner {
                 outputs.stream()
                         .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
                         .toList(),
-                plan.inputs().stream().flatMap(input -> uris(input).stream()).toList());
-        PlannedJob job = planned(plan, splits, outputs, increments.next(), request);
+                inputs);
+        PlannedJob job = planned(plan, splits, outputs, increments.next(), replaced, request);
         listener.planned(job);
         return job;
     }
@@ -142,6 +146,24 @@ public final class JobPlanner {
                 .flatMap(path -> GlobPattern.alternatives(path).stream())
                 .map(paths::uri)
                 .toList();
+    }
+
+    private List<ReplacedInput> replacedInputs(JobPlan plan, SaveMode given, List<String> inputs) {
+        return plan.outputs().stream()
+                .flatMap(output -> output.files().stream())
+                .filter(files -> checksOutputs && replaces(modeOf(files, given)))
+                .map(files -> paths.uri(files.path()))
+                .filter(uri -> OutputLocations.holdsAny(uri, inputs))
+                .map(this::replacedInput)
+                .toList();
+    }
+
+    private ReplacedInput replacedInput(String uri) {
+        try {
+            return ReplacedInput.asItIs(storages.apply(uri), uri);
+        } catch (IOException e) {
+            throw unusable(uri, e);
+        }
     }
 
     private boolean hasSuccess(PlannedOutput output) {
@@ -175,7 +197,7 @@ public final class JobPlanner {
         increments.find(splitter, false);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
         return new Explained(
-                planned(plan, splits, List.of(), List.of(), request).graph(), increments.news());
+                planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), increments.news());
     }
 
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
@@ -190,6 +212,7 @@ public final class JobPlanner {
             List<InputSplit> splits,
             List<PlannedOutput> outputs,
             List<PositionPiece> positions,
+            List<ReplacedInput> replaced,
             JobRequest request) {
         checkFiles(request.files());
         List<List<InputSplit>> byInput = new ArrayList<>();
@@ -203,8 +226,8 @@ public final class JobPlanner {
             sizes = fewer.partitions(sizes(plan, ofTasks, request));
         }
         StageGraph graph = cut(plan, ofTasks, sizes, request);
-        PlannedJob job =
-                new PlannedJob(graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions);
+        PlannedJob job = new PlannedJob(
+                graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions, replaced);
         checkSize(job);
         return job;
     }
@@ -337,9 +360,11 @@ public final class JobPlanner {
     }
 
     private static boolean replacesFiles(Output<?, ?> files) {
-        return files.mode()
-                .filter(mode -> mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS)
-                .isPresent();
+        return files.mode().filter(JobPlanner::replaces).isPresent();
+    }
+
+    private static boolean replaces(SaveMode mode) {
+        return mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS;
     }
 
     private static RondoException failed(Program program, Throwable e, String why) {

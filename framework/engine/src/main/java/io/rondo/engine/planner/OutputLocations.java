@@ -143,6 +143,11 @@ final class OutputLocations {
         }
     }
 
+    /** Whether one of the inputs is the output or lies in it. */
+    static boolean holdsAny(String output, List<String> inputs) {
+        return inputs.stream().map(Location::of).anyMatch(Location.of(output)::contains);
+    }
+
     /** Finds the output in which a file lies, among those that may exist. For one thread. */
     static Function<String, Optional<PlannedOutput>> around(List<PlannedOutput> outputs) {
         Map<PlannedOutput, Location> places = new LinkedHashMap<>();

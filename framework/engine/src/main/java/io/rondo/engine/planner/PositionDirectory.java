@@ -121,9 +121,8 @@ public final class PositionDirectory {
         }
     }
 
-    /** Removes a position outside the store, unless a run holds it. After an interruption, a job may find it damaged. */
+    /** Removes a position outside the store that the caller has reserved. If interrupted, it may leave it damaged. */
     public void remove() {
-        requireFree();
         try {
             if (storage instanceof BucketStorage bucket) {
                 bucket.delete(files(uri).stream().map(Entry::uri).toList());

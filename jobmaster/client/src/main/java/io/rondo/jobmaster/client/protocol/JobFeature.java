@@ -13,5 +13,9 @@ public enum JobFeature {
 
     /** An input is incremental, so the job's first task checks and writes a position. */
     @Since(4)
-    POSITIONS
+    POSITIONS,
+
+    /** The job replaces an output that it reads, so its tasks check that no other job has written to that. */
+    @Since(4)
+    REPLACED_INPUTS
 }

@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.engine.planner.JobPlanner.PlannedJob;
+import io.rondo.engine.planner.ReplacedInput;
 import io.rondo.engine.position.PositionPiece;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.stage.JobSizes;
@@ -10,10 +12,16 @@ import java.util.List;
  *
  * @param splits one for each map task, in the order of the stages
  * @param positions what the job's first task writes, in order
+ * @param replacedInputs what the first task of each stage checks
  */
-public record JobFile(List<InputSplit> splits, JobSizes sizes, List<PositionPiece> positions) {
-    /** That of a job without incremental inputs. */
+public record JobFile(
+        List<InputSplit> splits, JobSizes sizes, List<PositionPiece> positions, List<ReplacedInput> replacedInputs) {
+    /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, JobSizes sizes) {
-        this(splits, sizes, List.of());
+        this(splits, sizes, List.of(), List.of());
+    }
+
+    public static JobFile of(PlannedJob job) {
+        return new JobFile(job.splits(), job.graph().sizes(), job.positions(), job.replacedInputs());
     }
 }

@@ -22,6 +22,7 @@ final class JobFeatures {
         return switch (feature) {
             case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
             case POSITIONS -> !job.positions().isEmpty();
+            case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
         };
     }
 

@@ -73,9 +73,7 @@ public final class JobPreparation {
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
         JobSubmission submission =
                 submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));
-        write(
-                submission.jobFile(),
-                encoded(new JobFile(job.splits(), job.graph().sizes(), job.positions())));
+        write(submission.jobFile(), encoded(JobFile.of(job)));
         return submission;
     }
 

@@ -1,0 +1,54 @@
+package io.rondo.minicluster.connectors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.api.SaveMode;
+import io.rondo.base.config.Settings;
+import io.rondo.client.Rondo;
+import io.rondo.client.engine.Engine;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.connectors.IncrementalTest.Copy;
+import io.rondo.minicluster.junit.MiniClusterTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job that replaces a directory which it reads, while another job appends to it. */
+@MiniClusterTest(shared = true)
+class ReplacedInputTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file:", "rondo:"})
+    void anAppendAfterTheListingIsNotLost(String scheme, MiniCluster cluster) throws Exception {
+        String in = "file:" + Files.writeString(directory.resolve("in"), "row\n");
+        String table = scheme + (scheme.equals("file:") ? directory : "") + "/" + UUID.randomUUID();
+        Engine engine = cluster.engine();
+        try (Rondo rondo = Rondo.on(engine);
+                LoadedProgram program = LoadedProgram.load(List.of(), Copy.class.getName())) {
+            rondo.run(Copy.class, in, table);
+            JobRequest compaction = JobRequest.of(
+                    program, List.of(table, table), List.of(), Map.of(), Settings.of(Map.of()), SaveMode.OVERWRITE);
+            Engine.PreparedJob late = engine.prepare(compaction);
+            rondo.mode(SaveMode.APPEND).run(Copy.class, in, table);
+
+            JobStatus refused = engine.await(late.start().get());
+            assertEquals(JobState.FAILED, refused.state());
+            assertEquals("input-changed", refused.failure().code());
+
+            JobStatus again = engine.await(engine.prepare(compaction).start().get());
+            assertEquals(JobState.SUCCEEDED, again.state());
+            assertEquals(2, again.counters().get("rondo.output-records"));
+        }
+    }
+}
