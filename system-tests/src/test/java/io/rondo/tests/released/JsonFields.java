@@ -16,7 +16,7 @@ public final class JsonFields {
 
     public static void add(Listing listing, String heading, JsonNode document) {
         listing.add(heading);
-        document.fields().forEachRemaining(field -> add(listing, heading, field.getKey(), field.getValue()));
+        document.properties().forEach(field -> add(listing, heading, field.getKey(), field.getValue()));
     }
 
     private static void add(Listing listing, String heading, String path, JsonNode value) {
@@ -27,8 +27,8 @@ public final class JsonFields {
             return;
         }
         listing.imply(heading, line);
-        value.fields()
-                .forEachRemaining(field -> add(
+        value.properties()
+                .forEach(field -> add(
                         listing, heading, path + "." + (MAPS.contains(name) ? "*" : field.getKey()), field.getValue()));
         if (value.isArray()) {
             value.forEach(element -> add(listing, heading, path + "[]", element));
