@@ -13,6 +13,9 @@ import java.io.IOException;
  */
 public record ReplacedInput(String uri, String commit) {
     static ReplacedInput asItIs(Storage storage, String uri) throws IOException {
+        if (storage.stat(uri).filter(Storage.Entry::directory).isEmpty()) {
+            return new ReplacedInput(uri, ""); // the store refuses to look below a file
+        }
         return new ReplacedInput(
                 uri,
                 storage.stat(uri + "/" + BucketLayout.SUCCESS)
