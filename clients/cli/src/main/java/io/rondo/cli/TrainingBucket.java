@@ -3,6 +3,7 @@ package io.rondo.cli;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.rondo.api.io.InputFile;
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.plan.storage.BucketStorage;
@@ -30,6 +31,9 @@ final class TrainingBucket {
     private TrainingBucket() {}
 
     static void run(Path directory) throws IOException {
+        if (!Integrations.installed().schemes().contains("s3")) {
+            return; // as when the training runs on copies of the engine's jars
+        }
         try (ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName(HOST))) {
             new DaemonThreads("training-bucket")
                     .newThread(() -> serve(listener))
