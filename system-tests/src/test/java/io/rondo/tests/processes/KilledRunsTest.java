@@ -382,8 +382,12 @@ class KilledRunsTest {
                     table("bucket_elsewhere") + ":RUN_DECIDED");
             startUntilReached(jobs);
             kill();
-            String elsewhere = "recover s3://" + bucket + "/bucket_elsewhere/c";
             setHeartbeat(objects, bucket, "bucket_elsewhere", System.currentTimeMillis() * 2);
+            // The run has local outputs too, so its record is followed only by a command that names it.
+            var refusal = Commands.run(2, "recover s3://" + bucket + "/bucket_elsewhere/c")
+                    .get("failure");
+            assertEquals("output-reserved", refusal.get("code").asText());
+            String elsewhere = refusal.get("message").asText().replaceFirst(".* bin/rondo (recover \\S+) .*", "$1");
             assertEquals(
                     "RUNNING", Commands.run(0, elsewhere).at("/runs/0/state").asText());
             setHeartbeat(objects, bucket, "bucket_elsewhere", 0);
