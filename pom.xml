@@ -47,6 +47,7 @@
     <module>integrations/drivers</module>
     <module>integrations/s3</module>
     <module>integrations/iceberg</module>
+    <module>integrations/mapreduce</module>
     <module>examples/jobs</module>
     <module>examples/load</module>
     <module>examples/benchmarks</module>
@@ -87,6 +88,7 @@
     <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
+    <hadoop-tools.version>3.4.2</hadoop-tools.version> <!-- the last Streaming and examples on Maven Central -->
     <iceberg.version>1.12.0</iceberg.version>
     <jackson.version>2.22.3</jackson.version>
     <hash4j.version>0.31.0</hash4j.version>
@@ -252,6 +254,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-iceberg</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-mapreduce</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

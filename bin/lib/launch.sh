@@ -51,7 +51,7 @@ is_current() { # stamp, modules
   local newer
   # shellcheck disable=SC2086 # a word for each module
   newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster worker clients \
-    integrations/{jdbc,drivers,s3,iceberg} examples/{jobs,load} ${2//,/ } \
+    integrations/{jdbc,drivers,s3,iceberg,mapreduce} examples/{jobs,load} ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]
 }
@@ -100,7 +100,7 @@ build() { # name, modules, a profile that has them
     { [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/javac" ]; } || command -v javac >/dev/null ||
       fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 17 or newer."
     printf 'Building Rondo, once (%s)...\n' "$1" >&2
-    local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory
+    local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory required
     started=$(mktemp)
     resource_names >"$started"
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
@@ -111,13 +111,14 @@ build() { # name, modules, a profile that has them
     rm "$unfinished"
     rm -rf "$new"
     for module in ${2//,/ }; do
-      directory=$new/$1
+      directory=$new/$1 required=$1
       if [ -f "$root/$module/integration.properties" ]; then
         directory=$new/${module##*/}
         mkdir -p "$directory"
         cp "$root/$module/integration.properties" "$directory"
+        required=$(sed -n 's/^requires = //p' "$directory/integration.properties")
       fi
-      copy_jars "$root/$module/target" "$directory" "$new/$1"
+      copy_jars "$root/$module/target" "$directory" "$new/$1" "$new/${required:-$1}"
     done
     rm -f "$stamp"
     for directory in "$new"/*; do
@@ -134,11 +135,11 @@ resource_names() {
   (cd "$root" && find . \( -name target -o -name '.?*' \) -prune -o -type f -path '*/src/main/resources/*' -print | LC_ALL=C sort)
 }
 
-copy_jars() { # a module's target, directory, the directory whose jars are left out
+copy_jars() { # a module's target, directory, two directories whose jars are left out
   local libraries jar missing=()
   IFS=: read -r -a libraries <"$1/runtime.classpath" || true # it ends without a newline
   for jar in "$1"/rondo-*.jar ${libraries[@]+"${libraries[@]}"}; do
-    [[ $jar == *-sources.jar || -e $3/${jar##*/} ]] || missing+=("$jar")
+    [[ $jar == *-sources.jar || -e $3/${jar##*/} || -e $4/${jar##*/} ]] || missing+=("$jar")
   done
   mkdir -p "$2"
   [ ${#missing[@]} -eq 0 ] || cp "${missing[@]}" "$2"

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * @param schemes of the URIs that it has storages for
  * @param packages those that jobs and other integrations may use, with all below them
  * @param services the interfaces for which a {@code ServiceLoader} of a job finds its providers, after the job's own
+ * @param requires the names of the directories whose jars are loaded with these
  */
-record Integration(Path directory, List<String> schemes, List<String> packages, List<String> services) {
+record Integration(
+        Path directory, List<String> schemes, List<String> packages, List<String> services, List<String> requires) {
     static final String DESCRIPTOR = "integration.properties";
 
     static Integration read(Path directory) {
@@ -27,7 +29,11 @@ record Integration(Path directory, List<String> schemes, List<String> packages, 
             throw unreadable(directory, e);
         }
         return new Integration(
-                directory, words(properties, "schemes"), words(properties, "packages"), words(properties, "services"));
+                directory,
+                words(properties, "schemes"),
+                words(properties, "packages"),
+                words(properties, "services"),
+                words(properties, "requires"));
     }
 
     private static List<String> words(Properties properties, String key) {

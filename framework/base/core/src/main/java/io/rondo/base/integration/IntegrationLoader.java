@@ -33,6 +33,13 @@ final class IntegrationLoader extends URLClassLoader {
         if (!added.contains(integration.directory())) {
             integration.jars().forEach(jar -> addURL(url(jar)));
             added.add(integration.directory());
+            for (Integration other : available) {
+                if (integration
+                        .requires()
+                        .contains(other.directory().getFileName().toString())) {
+                    add(other);
+                }
+            }
         }
     }
 
