@@ -1,0 +1,2 @@
+/** A job as Hadoop's client has staged it. */
+package io.rondo.mapreduce.job;
