@@ -18,7 +18,10 @@ public final class AttemptSearch {
 
     public AttemptSearch(AttemptQuery query) {
         this.query = query;
-        this.order = comparator(query.order()).thenComparing(AttemptRun::id);
+        this.order = query.scan()
+                .map(scan -> Comparator.comparingLong(scan.key()::of))
+                .orElseGet(() -> comparator(query.order()))
+                .thenComparing(AttemptRun::id);
         this.best = new PriorityQueue<>(order.reversed());
     }
 
