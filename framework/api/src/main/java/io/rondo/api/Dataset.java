@@ -2,6 +2,7 @@ package io.rondo.api;
 
 import io.rondo.api.io.Destination;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Records, each a key and a value, as a plan describes them; no data is read yet.
@@ -67,6 +68,36 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * @param valueType the class of the values that it emits
      */
     <K2, V2> Dataset<K2, V2> map(Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType);
+
+    /**
+     * Pipes the values through a line of {@code /bin/sh}, as Spark's {@code RDD.pipe} does. Each task starts the
+     * command once, even if it has no records, and writes each value to it as a line, without the key. Each line that
+     * the command prints is a record. Only a line feed ends a line, and bytes that are not UTF-8 pass unchanged. A
+     * value that is null or has a line feed fails the task.
+     *
+     * <p>The command's working directory has the files of {@code --files}, and is on its {@code PATH}. Its
+     * standard error goes to the task's log, except for lines {@code reporter:counter:GROUP,NAME,AMOUNT}, which count.
+     * The task fails if the command exits with a code other than 0, hangs, or stops reading an input of more than
+     * 128 KiB. When the command exits or the task ends, all processes that it started are killed.
+     */
+    default Dataset<Void, String> pipe(String command) {
+        return pipe(command, Map.of());
+    }
+
+    /** Like {@link #pipe(String)}, with further environment variables. */
+    default Dataset<Void, String> pipe(String command, Map<String, String> environment) {
+        throw LaterSteps.missing(this, "pipe");
+    }
+
+    /** Like {@link #pipe(String)}, for a program and its arguments, which no shell reads. */
+    default Dataset<Void, String> pipe(List<String> command) {
+        return pipe(command, Map.of());
+    }
+
+    /** Like {@link #pipe(List)}, with further environment variables. */
+    default Dataset<Void, String> pipe(List<String> command, Map<String, String> environment) {
+        throw LaterSteps.missing(this, "pipe");
+    }
 
     /** These records and those of another dataset of the same plan, whose keys and values have the same types. */
     @Override

@@ -24,10 +24,14 @@ import io.rondo.plan.graph.ColumnDirectories;
 import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.StepTypes;
+import io.rondo.plan.pipe.PipeMapper;
+import io.rondo.plan.pipe.TaskCommand;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -175,6 +179,24 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         return new RecordedDataset<>(use("map", mapper)
                 .calling("map", CallSites.nameOf(mapper.getClass()))
                 .then("map", each, types, mapper));
+    }
+
+    @Override
+    public Dataset<Void, String> pipe(String command, Map<String, String> environment) {
+        Refusals.requireCommand(Collections.singletonList(command), environment);
+        return pipe(TaskCommand.ofShell(command, environment));
+    }
+
+    @Override
+    public Dataset<Void, String> pipe(List<String> command, Map<String, String> environment) {
+        Refusals.requireCommand(command, environment);
+        return pipe(TaskCommand.ofWords(command, environment));
+    }
+
+    private Dataset<Void, String> pipe(TaskCommand command) {
+        Action each = new Action.Each(() -> new PipeMapper(command), Code.CHANGES_KEYS, new Form.Pipe());
+        StepTypes types = StepTypes.of(DataType.of(Void.class), DataType.of(String.class));
+        return new RecordedDataset<>(use().calling("pipe", command.toString()).then("pipe", each, types));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.RefusedDirectory;
+import io.rondo.plan.pipe.CommandFailed;
 import io.rondo.plan.reject.TooManyRejects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,10 @@ final class FailureReports {
             message = failed.isRefusal()
                     ? failed.getMessage()
                     : failed.connector() + ": " + withAdvice(failed.getCause());
+        } else if (CommandFailed.behind(cause).isPresent()) {
+            kind = ErrorKind.USER;
+            code = "user-code-failed";
+            message = CommandFailed.behind(cause).get().getMessage();
         } else if (cause instanceof RefusedDirectory) {
             kind = ErrorKind.USER;
             code = ErrorCode.DIRECTORY_REFUSED.text();

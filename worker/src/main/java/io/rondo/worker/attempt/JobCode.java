@@ -198,6 +198,10 @@ public final class JobCode implements AutoCloseable {
         return Optional.ofNullable(sideFiles.get(name));
     }
 
+    Map<String, Path> sideFiles() {
+        return sideFiles;
+    }
+
     public JobSubmission submission() {
         return submission;
     }

@@ -7,6 +7,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.time.Clock;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.pipe.RunningCommand;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,17 +81,20 @@ final class ProgressTimeout implements AutoCloseable {
     }
 
     private static Report.Failed report(RunningAttempt attempt, Watched watched) {
-        StringBuilder message = new StringBuilder("The task has done nothing for ")
-                .append(watched.limit.toSeconds())
-                .append(
-                        " s: it has read and written no record and has not called TaskContext.progress(). If that is meant,"
-                                + " raise rondo.task-timeout. It is")
-                .append(FailureReports.currentFrames(watched.thread.getStackTrace()));
+        String message = "The task has done nothing for " + watched.limit.toSeconds() + " s: "
+                + RunningCommand.awaitedBy(watched.thread)
+                        .map(command -> "its command has read and written nothing. If that is meant, raise"
+                                + " rondo.task-timeout, or let it print reporter:status:TEXT to standard error. "
+                                + command)
+                        .orElseGet(
+                                () -> "it has read and written no record and has not called TaskContext.progress(). If"
+                                        + " that is meant, raise rondo.task-timeout. It is"
+                                        + FailureReports.currentFrames(watched.thread.getStackTrace()));
         return new Report.Failed(
                 attempt.id(),
                 ErrorKind.RETRYABLE,
                 ErrorCode.TASK_TIMEOUT.text(),
-                message.toString(),
+                message,
                 attempt.position().toString(),
                 watched.log.get());
     }

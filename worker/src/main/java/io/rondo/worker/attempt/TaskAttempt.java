@@ -282,6 +282,11 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
+    public Map<String, Path> files() {
+        return code.sideFiles();
+    }
+
+    @Override
     public AttemptContext context() {
         return context;
     }

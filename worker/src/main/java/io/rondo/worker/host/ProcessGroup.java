@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.plan.pipe.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,8 @@ final class ProcessGroup {
             killUser(user.get());
             return;
         }
-        List<ProcessHandle> descendants = leader.descendants().toList();
+        List<ProcessHandle> descendants =
+                leader.descendants().filter(process -> !Watchdog.is(process)).toList();
         if (grouped() && leader.isAlive()) {
             try {
                 new ProcessBuilder(KILL.get().toString(), "-KILL", "--", "-" + leader.pid())

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Refuses values whose text has the address of an object in it, such as {@code [I@1b6d3586} for an array: it says
  * nothing and differs in each run. An array may also be in a record, a collection, a map or an optional.
  */
-final class TextForm {
+public final class TextForm {
     /** Deeper parts are not looked at. A collection can contain itself. */
     private static final int MAX_DEPTH = 20;
 
@@ -63,7 +63,7 @@ final class TextForm {
     }
 
     /** @throws IllegalArgumentException if the text of the value, or of a part of it, is an address */
-    static void require(Object value) {
+    public static void require(Object value) {
         require(value, 0);
     }
 

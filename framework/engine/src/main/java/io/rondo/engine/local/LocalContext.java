@@ -84,6 +84,12 @@ final class LocalContext implements TaskContext {
         return SideInputs.read(side, settings, storages, this::progress);
     }
 
+    Map<String, Path> files() {
+        Map<String, Path> byName = new TreeMap<>();
+        job.files().forEach(file -> byName.putIfAbsent(file.getFileName().toString(), file));
+        return byName;
+    }
+
     @Override
     public Path file(String name) {
         return job.files().stream()

@@ -163,6 +163,11 @@ final class LocalRun {
         }
 
         @Override
+        public Map<String, Path> files() {
+            return context.files();
+        }
+
+        @Override
         public TaskContext context() {
             return context;
         }

@@ -8,6 +8,7 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.SplitReader;
@@ -74,7 +75,7 @@ final class KeySampler {
                 .filter(id -> id != step)
                 .mapToObj(id -> plan.steps().get(id).action())
                 .allMatch(action -> action instanceof Action.Read
-                        || action instanceof Action.Each
+                        || (action instanceof Action.Each each && !(each.form() instanceof Form.Pipe))
                         || action instanceof Action.Union);
     }
 

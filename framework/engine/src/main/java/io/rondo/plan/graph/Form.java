@@ -50,6 +50,9 @@ public sealed interface Form {
     /** Takes none of its input's records, and leaves what that step gives to the tap. */
     record Rejects(RejectTap tap) implements Form {}
 
+    /** Gives the values to a command, which sees their order, and may exist only where tasks run. */
+    record Pipe() implements Form {}
+
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}
 

@@ -61,6 +61,7 @@ public final class Layouts {
             boolean shuffles = action instanceof Action.Gather || action instanceof Action.Broadcast;
             if (action instanceof Action.Write
                     || (action instanceof Action.Each each && each.code() == Action.Code.USER)
+                    || (action instanceof Action.Each pipe && pipe.form() instanceof Form.Pipe)
                     || (seen.get(id) && !shuffles)) {
                 plan.steps().get(id).inputs().forEach(seen::set);
             }

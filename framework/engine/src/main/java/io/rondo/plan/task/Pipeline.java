@@ -15,6 +15,7 @@ import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.operator.BatchPipeline;
 import io.rondo.plan.operator.BatchPipeline.Link;
 import io.rondo.plan.operator.BatchSource;
+import io.rondo.plan.pipe.PipeMapper;
 import io.rondo.plan.reject.RejectTally;
 import io.rondo.plan.reject.RejectTap;
 import io.rondo.plan.shuffle.BroadcastTable;
@@ -234,6 +235,9 @@ public final class Pipeline implements AutoCloseable {
             reducer.setup(host.context());
         }
         for (Link link : links.values()) {
+            if (link.mapper() instanceof PipeMapper pipe) {
+                pipe.use(host.files());
+            }
             link.mapper().setup(host.context());
         }
     }
@@ -300,9 +304,14 @@ public final class Pipeline implements AutoCloseable {
         return planning.choose(maxBytes);
     }
 
-    /** Deletes temporary files. */
+    /** Ends commands, and deletes temporary files. */
     @Override
     public void close() throws IOException {
+        for (Link link : links.values()) {
+            if (link.mapper() instanceof PipeMapper pipe) {
+                pipe.close();
+            }
+        }
         try (batches) {
             for (Link link : links.values()) {
                 if (link.mapper() instanceof MergeJoin join) {

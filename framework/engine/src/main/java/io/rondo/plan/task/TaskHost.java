@@ -11,6 +11,7 @@ import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** What an engine gives the {@link Pipeline} of one attempt. All methods are called on the task's thread. */
@@ -47,6 +48,11 @@ public interface TaskHost {
 
     /** What a planning stage has chosen that the task's stage awaits. */
     byte[] choice(Stage planning);
+
+    /** The local copies of the files that were given with {@code --files}, by name. */
+    default Map<String, Path> files() {
+        return Map.of();
+    }
 
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
