@@ -1,7 +1,9 @@
 package io.rondo.plan;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 
 /** Limits a task's counters. The master keeps them for each task, and writes them to its journal and snapshots. */
 public final class CounterLimits {
@@ -13,18 +15,42 @@ public final class CounterLimits {
     /** In bytes, with the group and the dot. */
     private static final int MAX_NAME = 128;
 
+    /** Hadoop allows 128 characters for a group and 64 for a name, and both may have a display name. */
+    private static final int MAX_FOREIGN_NAME = 2048;
+    /** The bytes that a counter's value and framing take at most. */
+    private static final int BESIDE_NAME = 20;
+
     private CounterLimits() {}
 
     /** Whether a task may have counters with these names, among them the engine's. */
     public static boolean allow(Collection<String> names) {
-        long own = names.stream().filter(CounterNames::isProgram).count();
-        return own <= MAX
-                && names.size() - own <= MAX_OF_ENGINE
-                && names.stream().allMatch(CounterLimits::isShort);
+        List<String> engines = names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
+        return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
+    }
+
+    /** Whether the program's counters take no more room than {@link #MAX} with the longest names would. */
+    private static boolean fit(Collection<String> names) {
+        int[] lengths = names.stream().filter(CounterNames::isProgram).mapToInt(CounterLimits::bytes).toArray();
+        return Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
+                && Arrays.stream(lengths).mapToLong(length -> length + BESIDE_NAME).sum()
+                        <= MAX * (MAX_NAME + BESIDE_NAME);
+    }
+
+    /** Throws an IllegalStateException if the counters that an integration brings do not fit. */
+    public static void checkAll(Collection<String> names) {
+        if (!fit(names)) {
+            throw new IllegalStateException("The attempt's " + names.size() + " counters are too many, or their names"
+                    + " too long. There is room for " + MAX + " with names of " + MAX_NAME + " bytes, or for more with"
+                    + " shorter names. Write data about single records to an output.");
+        }
+    }
+
+    private static int bytes(String name) {
+        return name.getBytes(StandardCharsets.UTF_8).length;
     }
 
     static boolean isShort(String name) {
-        return name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME;
+        return bytes(name) <= MAX_NAME;
     }
 
     /**

@@ -3,7 +3,6 @@ package io.rondo.worker.attempt;
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Input;
-import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.SideInputs;
@@ -12,13 +11,18 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.plan.CounterLimits;
 import io.rondo.plan.CounterNames;
 import io.rondo.plan.loop.Cursor;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.task.WorkerContext;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.function.Supplier;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The attempt as user code sees it. For one thread. */
-final class AttemptContext implements TaskContext {
+final class AttemptContext implements WorkerContext {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobCode code;
@@ -26,11 +30,13 @@ final class AttemptContext implements TaskContext {
     private final Map<String, Count> counters = new TreeMap<>();
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
     private final Storages storages;
+    private final Path directory;
     private String input = "";
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs, Storages storages) {
+    AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs, Storages storages, Path directory) {
+        this.directory = directory;
         this.storages = storages;
         this.attempt = attempt;
         this.id = attempt.id();
@@ -101,7 +107,7 @@ final class AttemptContext implements TaskContext {
 
     @Override
     public Path file(String name) {
-        return code.sideFile(name).orElseGet(() -> TaskContext.super.file(name));
+        return code.sideFile(name).orElseGet(() -> WorkerContext.super.file(name));
     }
 
     @Override
@@ -117,6 +123,40 @@ final class AttemptContext implements TaskContext {
     @Override
     public void progress() {
         attempt.checkCancelled();
+    }
+
+    @Override
+    public int attemptNumber() {
+        return id.number();
+    }
+
+    @Override
+    public Path jobDirectory() throws IOException {
+        return Files.createDirectories(directory).toAbsolutePath();
+    }
+
+    @Override
+    public <T extends Closeable> T ofJob(Class<T> type, Opener<T> opener) throws IOException, InterruptedException {
+        return code.shared(type, opener);
+    }
+
+    @Override
+    public void positionBy(Supplier<String> position) {
+        attempt.position().describedBy(position);
+    }
+
+    @Override
+    public void report(double fraction, Map<String, Long> interim) {
+        if (CounterLimits.allow(interim.keySet())) {
+            attempt.report(new Report.Progress(id, fraction > 0 ? Math.min(1, fraction) : 0, interim));
+        }
+    }
+
+    @Override
+    public void addCounters(Map<String, Long> added) {
+        requireOwnThread();
+        added.forEach((name, value) -> counters.computeIfAbsent(name, unused -> new Count()).add(value));
+        CounterLimits.checkAll(counters.keySet());
     }
 
     /** Throws the failure of an earlier write to a named output or of a counter, even if user code caught it. */

@@ -194,11 +194,12 @@ final class FailureReports {
     }
 
     /**
-     * The plan's classes call the user's functions. What they throw is the program's failure, but their frames tell
+     * The plan's classes, and those that run Hadoop's tasks, call the user's functions. What they throw is the program's failure, but their frames tell
      * nothing.
      */
     private static boolean isOfPlan(StackTraceElement frame) {
-        return frame.getClassName().startsWith("io.rondo.plan.");
+        return Stream.of("io.rondo.plan.", "io.rondo.mapreduce.task.", "io.rondo.mapreduce.program.")
+                .anyMatch(frame.getClassName()::startsWith);
     }
 
     /** The exception and its causes, each with the first frames of its trace. */

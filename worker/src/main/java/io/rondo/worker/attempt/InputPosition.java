@@ -4,6 +4,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Cursor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Where in its input an attempt is, for error messages. It is updated for every record, so the text is made only on
@@ -20,6 +21,13 @@ public final class InputPosition implements Cursor.Origins {
     private String kept;
     private long changes;
     private BooleanSupplier inBytes = () -> true;
+
+    private volatile Supplier<String> foreign;
+
+    /** Leaves the position to code that reads its input by itself, unless that is null. */
+    void describedBy(Supplier<String> position) {
+        foreign = position;
+    }
 
     /** Says that offsets are those of a source, which has bytes only if it turns out to read files. */
     void ofSource(BooleanSupplier readsFiles) {
@@ -79,6 +87,10 @@ public final class InputPosition implements Cursor.Origins {
 
     @Override
     public String toString() {
+        Supplier<String> told = foreign;
+        if (told != null) {
+            return told.get();
+        }
         if (failedKey != null) {
             return "the join of key " + shortened(failedKey);
         }

@@ -16,7 +16,12 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.plan.task.WorkerContext;
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -48,6 +53,9 @@ public final class JobCode implements AutoCloseable {
     private final Map<String, Path> sideFiles;
     private final BroadcastTables tables = new BroadcastTables();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
+
+    private final Map<Class<?>, Closeable> shared = new ConcurrentHashMap<>();
+    private final Lock opening = new ReentrantLock();
 
     private JobCode(
             JobSubmission submission,
@@ -152,6 +160,20 @@ public final class JobCode implements AutoCloseable {
         return StageGraph.of(plan, file.sizes());
     }
 
+    /** The one object of this class, which the first attempt that asks opens. */
+    <T extends Closeable> T shared(Class<T> type, WorkerContext.Opener<T> opener)
+            throws IOException, InterruptedException {
+        opening.lockInterruptibly();
+        try {
+            if (!shared.containsKey(type)) {
+                shared.put(type, opener.open());
+            }
+            return type.cast(shared.get(type));
+        } finally {
+            opening.unlock();
+        }
+    }
+
     BroadcastTables tables() {
         return tables;
     }
@@ -212,6 +234,9 @@ public final class JobCode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        loaders.release(loader);
+        try (Closer closer = new Closer()) {
+            closer.add(() -> loaders.release(loader));
+            shared.values().forEach(closer::add);
+        }
     }
 }

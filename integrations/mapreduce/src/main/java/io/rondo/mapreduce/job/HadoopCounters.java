@@ -1,0 +1,111 @@
+package io.rondo.mapreduce.job;
+
+import io.rondo.plan.CounterNames;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.hadoop.mapreduce.Counter;
+import org.apache.hadoop.mapreduce.CounterGroup;
+import org.apache.hadoop.mapreduce.Counters;
+import org.apache.hadoop.mapreduce.JobCounter;
+import org.apache.hadoop.mapreduce.counters.AbstractCounters;
+import org.apache.hadoop.mapreduce.counters.CounterGroupBase;
+import org.apache.hadoop.mapreduce.counters.CounterGroupFactory;
+import org.apache.hadoop.mapreduce.util.ResourceBundles;
+
+/**
+ * Hadoop's counters under Rondo's names, and back. The name is {@code group.name}, as for any program. A display name
+ * that a task has set follows its group or name after a bar. Characters that would be misread are written as in URLs.
+ */
+public final class HadoopCounters {
+    private static final char DISPLAY = '|';
+    private static final Pattern ESCAPE = Pattern.compile("%(25|5C|72|7C)");
+
+    private HadoopCounters() {}
+
+    /** All counters, those with the value 0 too. */
+    public static Map<String, Long> toRondo(AbstractCounters<?, ?> counters) {
+        Map<String, Long> named = new TreeMap<>();
+        for (CounterGroupBase<?> group : counters) {
+            String id = group.getName();
+            boolean fixed = CounterGroupFactory.isFrameworkGroup(id);
+            String groupText = fixed ? id : text(id, group.getDisplayName(), ResourceBundles.getCounterGroupName(id, id));
+            for (Counter counter : group) {
+                String name = counter.getName();
+                String text = fixed
+                        ? name
+                        : text(name, counter.getDisplayName(), ResourceBundles.getCounterName(id, name, name));
+                named.put(CounterNames.joined(outsideEngine(groupText), text), counter.getValue());
+            }
+        }
+        return named;
+    }
+
+    /** The counters of a job or a task, without the engine's. */
+    public static Counters toHadoop(Map<String, Long> named) {
+        Counters counters = new Counters();
+        named.forEach((name, value) -> {
+            if (CounterNames.isProgram(name)) {
+                find(counters, name).increment(value);
+            }
+        });
+        return counters;
+    }
+
+    /** Adds what Hadoop's master counts. The arguments are numbers of attempts. */
+    public static void addLaunches(Counters counters, long maps, long reduces, long failedMaps, long failedReduces) {
+        Map.of(
+                        JobCounter.TOTAL_LAUNCHED_MAPS, maps,
+                        JobCounter.TOTAL_LAUNCHED_REDUCES, reduces,
+                        JobCounter.NUM_FAILED_MAPS, failedMaps,
+                        JobCounter.NUM_FAILED_REDUCES, failedReduces)
+                .forEach((counter, count) -> {
+                    if (count > 0) {
+                        counters.findCounter(counter).setValue(count);
+                    }
+                });
+    }
+
+    @SuppressWarnings("deprecation") // tasks can still set a display name
+    private static Counter find(Counters counters, String full) {
+        int dot = full.lastIndexOf('.');
+        while (dot > 0 && full.charAt(dot - 1) == '\\') {
+            dot = full.lastIndexOf('.', dot - 1);
+        }
+        String[] groupParts = parts(full.substring(0, Math.max(0, dot)));
+        String[] nameParts = parts(full.substring(dot + 1).replace("\\.", "."));
+        CounterGroup group = counters.getGroup(groupParts[0]);
+        Counter counter = group.findCounter(nameParts[0]);
+        if (groupParts.length > 1) {
+            group.setDisplayName(groupParts[1]);
+        }
+        if (nameParts.length > 1) {
+            counter.setDisplayName(nameParts[1]);
+        }
+        return counter;
+    }
+
+    private static String text(String name, String display, String usualDisplay) {
+        boolean usual = display == null || display.equals(usualDisplay) || display.equals(name);
+        return usual ? escaped(name) : escaped(name) + DISPLAY + escaped(display);
+    }
+
+    private static String escaped(String text) {
+        return ESCAPE.matcher(text).replaceAll("%25$1").replace("\\", "%5C").replace("|", "%7C");
+    }
+
+    private static String outsideEngine(String group) {
+        return CounterNames.isProgram(group + ".") ? group : "%72" + group.substring(1);
+    }
+
+    private static String[] parts(String text) {
+        String[] parts = text.split("\\" + DISPLAY, 2);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = ESCAPE.matcher(parts[i])
+                    .replaceAll(code ->
+                            Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,185 @@
+package io.rondo.mapreduce.task;
+
+import io.rondo.api.TaskContext;
+import io.rondo.mapreduce.job.HadoopCounters;
+import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.plan.task.WorkerContext;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.hadoop.fs.FileUtil;
+import org.apache.hadoop.mapred.FileOutputCommitter;
+import org.apache.hadoop.mapred.FileOutputFormat;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapred.MapTask;
+import org.apache.hadoop.mapred.ReduceTask;
+import org.apache.hadoop.mapred.Task;
+import org.apache.hadoop.mapred.TaskAttemptContextImpl;
+import org.apache.hadoop.mapred.TaskAttemptID;
+import org.apache.hadoop.mapred.TaskID;
+import org.apache.hadoop.mapreduce.MRConfig;
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.mapreduce.OutputCommitter;
+import org.apache.hadoop.mapreduce.OutputFormat;
+import org.apache.hadoop.mapreduce.TaskAttemptContext;
+import org.apache.hadoop.mapreduce.TaskType;
+import org.apache.hadoop.util.ReflectionUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What comes before and after the loop of a map or reduce: its settings, directories, committer and counters. */
+final class HadoopAttempt {
+    private static final Logger LOG = LoggerFactory.getLogger(HadoopAttempt.class);
+
+    final StagedJob job;
+    final WorkerContext context;
+    final JobConf conf;
+    final TaskAttemptID id;
+    /** It is never run, but collectors and combiners ask for it. */
+    final Task task;
+
+    final AttemptReporter reporter;
+    final FileTraffic traffic;
+
+    /** Null for the old API. */
+    OutputFormat<Object, Object> outputFormat;
+
+    OutputCommitter committer;
+
+    interface Loop {
+        void run(HadoopAttempt attempt) throws Exception;
+    }
+
+    HadoopAttempt(StagedJob job, TaskType type, int index, TaskContext context) {
+        this.job = job;
+        this.context = (WorkerContext) context;
+        this.conf = job.conf();
+        // Hadoop numbers attempts from 0.
+        this.id = new TaskAttemptID(new TaskID(job.id(), type, index), this.context.attemptNumber() - 1);
+        String file = job.confFile().toString();
+        this.task = type == TaskType.MAP
+                ? new MapTask(file, id, index, null, 1)
+                : new ReduceTask(file, id, index, conf.getNumMapTasks(), 1);
+        this.reporter = new AttemptReporter(task, this.context);
+        this.traffic = new FileTraffic(reporter.counters());
+    }
+
+    boolean usesNewApi() {
+        return task.isMapTask() ? conf.getUseNewMapper() : conf.getUseNewReducer();
+    }
+
+    void run(Loop loop) throws Exception {
+        Path directory = context.jobDirectory().resolve(".hadoop").resolve(id.toString());
+        try {
+            configure(directory);
+            runCommitted(loop);
+        } catch (RuntimeException e) {
+            throw unwrapped(e);
+        } finally {
+            FileUtil.fullyDelete(directory.toFile(), true);
+        }
+    }
+
+    private void configure(Path directory) throws IOException {
+        Path work = Files.createDirectories(directory.resolve("work"));
+        conf.set(HadoopTask.WORKING_DIRECTORY, work.toString());
+        conf.set(MRConfig.LOCAL_DIR, Files.createDirectories(directory.resolve("local")).toString());
+        conf.set(MRJobConfig.JOB_LOCAL_DIR, Files.createDirectories(directory.resolveSibling("shared")).toString());
+        conf.setBoolean(MRJobConfig.SKIP_RECORDS, false);
+        task.localizeConfiguration(conf);
+        task.setConf(conf);
+    }
+
+    @SuppressWarnings("try") // the reports go on for the time of the block
+    private void runCommitted(Loop loop) throws Exception {
+        TaskAttemptContext hadoop = new TaskAttemptContextImpl(conf, id) {
+            @Override
+            public void progress() {
+                reporter.progress();
+            }
+
+            @Override
+            public org.apache.hadoop.mapred.Counters.Counter getCounter(Enum<?> name) {
+                return reporter.getCounter(name);
+            }
+
+            @Override
+            public org.apache.hadoop.mapred.Counters.Counter getCounter(String group, String name) {
+                return reporter.getCounter(group, name);
+            }
+        };
+        try (AttemptReporter.Reports reports = reporter.start()) {
+            openCommitter(hadoop);
+            try {
+                committer.setupTask(hadoop);
+                loop.run(this);
+                context.positionBy(() -> "");
+                context.progress();
+                if (committer.needsTaskCommit(hadoop)) {
+                    committer.commitTask(hadoop);
+                }
+            } catch (Exception | Error e) {
+                abort(hadoop);
+                throw e;
+            }
+        }
+        traffic.finish();
+        context.addCounters(HadoopCounters.toRondo(reporter.counters()));
+        context.positionBy(null);
+    }
+
+    @SuppressWarnings("unchecked")
+    private void openCommitter(TaskAttemptContext hadoop) throws Exception {
+        if (usesNewApi()) {
+            outputFormat = (OutputFormat<Object, Object>) ReflectionUtils.newInstance(hadoop.getOutputFormatClass(), conf);
+            committer = outputFormat.getOutputCommitter(hadoop);
+        } else {
+            committer = conf.getOutputCommitter();
+        }
+        org.apache.hadoop.fs.Path output = FileOutputFormat.getOutputPath(conf);
+        if (output != null) {
+            FileOutputFormat.setWorkOutputPath(
+                    conf,
+                    committer instanceof FileOutputCommitter files
+                            ? files.getTaskAttemptPath((org.apache.hadoop.mapred.TaskAttemptContext) hadoop)
+                            : output);
+        }
+    }
+
+    /** A killed attempt is interrupted, which would keep its committer from cleaning up. */
+    private void abort(TaskAttemptContext hadoop) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            committer.abortTask(hadoop);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("The committer could not abort {}: {}", id, e.toString());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Hadoop wraps what constructors, {@code configure} and the threads of a mapper throw. */
+    private static Exception unwrapped(RuntimeException failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null && isWrapper(cause)) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        return cause instanceof Exception exception ? exception : failure;
+    }
+
+    private static boolean isWrapper(Throwable e) {
+        StackTraceElement[] trace = e.getStackTrace();
+        return e instanceof InvocationTargetException
+                || e instanceof UndeclaredThrowableException
+                || (e.getClass() == RuntimeException.class
+                        && trace.length > 0
+                        && trace[0].getClassName().matches("org\\.apache\\.hadoop\\.(util|conf|mapred|mapreduce)\\..*"));
+    }
+}

@@ -1,0 +1,68 @@
+package io.rondo.mapreduce.task;
+
+import java.io.IOException;
+import java.util.Locale;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.mapred.FileOutputFormat;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.Counter;
+import org.apache.hadoop.mapreduce.RecordWriter;
+import org.apache.hadoop.mapreduce.TaskAttemptContext;
+import org.apache.hadoop.mapreduce.TaskCounter;
+
+/** The writer of the job's output format, of either API, with the counters of its records and bytes. */
+final class OutputWriter extends RecordWriter<Object, Object> {
+    private final AttemptReporter reporter;
+    private final Counter records;
+    private final FileTraffic.Meter bytes;
+    private final RecordWriter<Object, Object> writer;
+
+    OutputWriter(HadoopAttempt attempt, TaskAttemptContext context) throws IOException, InterruptedException {
+        JobConf conf = attempt.conf;
+        this.reporter = attempt.reporter;
+        this.records = reporter.getCounter(
+                attempt.task.isMapTask() ? TaskCounter.MAP_OUTPUT_RECORDS : TaskCounter.REDUCE_OUTPUT_RECORDS);
+        boolean files = attempt.usesNewApi()
+                ? attempt.outputFormat instanceof org.apache.hadoop.mapreduce.lib.output.FileOutputFormat
+                : conf.getOutputFormat() instanceof FileOutputFormat;
+        this.bytes = attempt.traffic.writing(files ? FileOutputFormat.getOutputPath(conf) : null, conf);
+        long start = bytes.now();
+        this.writer = attempt.usesNewApi() ? attempt.outputFormat.getRecordWriter(context) : ofOldApi(attempt);
+        bytes.countSince(start);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static RecordWriter<Object, Object> ofOldApi(HadoopAttempt attempt) throws IOException {
+        String name = String.format(Locale.ROOT, "part-%05d", attempt.task.getPartition());
+        org.apache.hadoop.mapred.RecordWriter<Object, Object> old = attempt.conf
+                .getOutputFormat()
+                .getRecordWriter(FileSystem.get(attempt.conf), attempt.conf, name, attempt.reporter);
+        return new RecordWriter<>() {
+            @Override
+            public void write(Object key, Object value) throws IOException {
+                old.write(key, value);
+            }
+
+            @Override
+            public void close(TaskAttemptContext context) throws IOException {
+                old.close(attempt.reporter);
+            }
+        };
+    }
+
+    @Override
+    public void write(Object key, Object value) throws IOException, InterruptedException {
+        reporter.progress();
+        long start = bytes.now();
+        writer.write(key, value);
+        bytes.countSince(start);
+        records.increment(1);
+    }
+
+    @Override
+    public void close(TaskAttemptContext context) throws IOException, InterruptedException {
+        long start = bytes.now();
+        writer.close(context);
+        bytes.countSince(start);
+    }
+}
