@@ -24,15 +24,21 @@ public final class CounterLimits {
 
     /** Whether a task may have counters with these names, among them the engine's. */
     public static boolean allow(Collection<String> names) {
-        List<String> engines = names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
+        List<String> engines =
+                names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
         return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
     }
 
     /** Whether the program's counters take no more room than {@link #MAX} with the longest names would. */
     private static boolean fit(Collection<String> names) {
-        int[] lengths = names.stream().filter(CounterNames::isProgram).mapToInt(CounterLimits::bytes).toArray();
+        int[] lengths = names.stream()
+                .filter(CounterNames::isProgram)
+                .mapToInt(CounterLimits::bytes)
+                .toArray();
         return Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
-                && Arrays.stream(lengths).mapToLong(length -> length + BESIDE_NAME).sum()
+                && Arrays.stream(lengths)
+                                .mapToLong(length -> length + BESIDE_NAME)
+                                .sum()
                         <= MAX * (MAX_NAME + BESIDE_NAME);
     }
 

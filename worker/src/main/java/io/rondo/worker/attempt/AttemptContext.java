@@ -8,18 +8,18 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.SideInputs;
 import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.CounterLimits;
 import io.rondo.plan.CounterNames;
 import io.rondo.plan.loop.Cursor;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.task.WorkerContext;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.function.Supplier;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The attempt as user code sees it. For one thread. */
 final class AttemptContext implements WorkerContext {
@@ -127,7 +127,7 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public int attemptNumber() {
-        return id.number();
+        return id.attempt();
     }
 
     @Override
@@ -155,7 +155,8 @@ final class AttemptContext implements WorkerContext {
     @Override
     public void addCounters(Map<String, Long> added) {
         requireOwnThread();
-        added.forEach((name, value) -> counters.computeIfAbsent(name, unused -> new Count()).add(value));
+        added.forEach((name, value) ->
+                counters.computeIfAbsent(name, unused -> new Count()).add(value));
         CounterLimits.checkAll(counters.keySet());
     }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Limits of counters: the master keeps them for each task and writes them to its journal. */
 class AttemptContextTest {
     private final AttemptId id = new AttemptId("j1-1", StageKind.MAP.stage(), 3, 0);
-    private final AttemptContext context = new AttemptContext(new RunningAttempt(id, report -> {}), null, null, null);
+    private final AttemptContext context =
+            new AttemptContext(new RunningAttempt(id, report -> {}), null, null, null, null);
 
     @Test
     void theSameNameGivesTheSameCounter() {

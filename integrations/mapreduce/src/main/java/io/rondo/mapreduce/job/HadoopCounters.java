@@ -30,7 +30,8 @@ public final class HadoopCounters {
         for (CounterGroupBase<?> group : counters) {
             String id = group.getName();
             boolean fixed = CounterGroupFactory.isFrameworkGroup(id);
-            String groupText = fixed ? id : text(id, group.getDisplayName(), ResourceBundles.getCounterGroupName(id, id));
+            String groupText =
+                    fixed ? id : text(id, group.getDisplayName(), ResourceBundles.getCounterGroupName(id, id));
             for (Counter counter : group) {
                 String name = counter.getName();
                 String text = fixed
@@ -103,8 +104,8 @@ public final class HadoopCounters {
         String[] parts = text.split("\\" + DISPLAY, 2);
         for (int i = 0; i < parts.length; i++) {
             parts[i] = ESCAPE.matcher(parts[i])
-                    .replaceAll(code ->
-                            Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+                    .replaceAll(
+                            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
         }
         return parts;
     }

@@ -52,7 +52,8 @@ final class FileTraffic {
                     number.applyAsLong(statistics.getThreadStatistics())
                             - before.getOrDefault(statistics, Map.of()).getOrDefault(name, 0L)));
             if (used.values().stream().anyMatch(amount -> amount != 0)) {
-                used.forEach((name, amount) -> counters.findCounter(statistics.getScheme(), name).increment(amount));
+                used.forEach((name, amount) ->
+                        counters.findCounter(statistics.getScheme(), name).increment(amount));
             }
         }
     }

@@ -85,8 +85,12 @@ final class HadoopAttempt {
     private void configure(Path directory) throws IOException {
         Path work = Files.createDirectories(directory.resolve("work"));
         conf.set(HadoopTask.WORKING_DIRECTORY, work.toString());
-        conf.set(MRConfig.LOCAL_DIR, Files.createDirectories(directory.resolve("local")).toString());
-        conf.set(MRJobConfig.JOB_LOCAL_DIR, Files.createDirectories(directory.resolveSibling("shared")).toString());
+        conf.set(
+                MRConfig.LOCAL_DIR,
+                Files.createDirectories(directory.resolve("local")).toString());
+        conf.set(
+                MRJobConfig.JOB_LOCAL_DIR,
+                Files.createDirectories(directory.resolveSibling("shared")).toString());
         conf.setBoolean(MRJobConfig.SKIP_RECORDS, false);
         task.localizeConfiguration(conf);
         task.setConf(conf);
@@ -133,7 +137,8 @@ final class HadoopAttempt {
     @SuppressWarnings("unchecked")
     private void openCommitter(TaskAttemptContext hadoop) throws Exception {
         if (usesNewApi()) {
-            outputFormat = (OutputFormat<Object, Object>) ReflectionUtils.newInstance(hadoop.getOutputFormatClass(), conf);
+            outputFormat =
+                    (OutputFormat<Object, Object>) ReflectionUtils.newInstance(hadoop.getOutputFormatClass(), conf);
             committer = outputFormat.getOutputCommitter(hadoop);
         } else {
             committer = conf.getOutputCommitter();
@@ -180,6 +185,7 @@ final class HadoopAttempt {
                 || e instanceof UndeclaredThrowableException
                 || (e.getClass() == RuntimeException.class
                         && trace.length > 0
-                        && trace[0].getClassName().matches("org\\.apache\\.hadoop\\.(util|conf|mapred|mapreduce)\\..*"));
+                        && trace[0].getClassName()
+                                .matches("org\\.apache\\.hadoop\\.(util|conf|mapred|mapreduce)\\..*"));
     }
 }
