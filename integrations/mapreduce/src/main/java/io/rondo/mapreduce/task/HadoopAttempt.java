@@ -3,6 +3,7 @@ package io.rondo.mapreduce.task;
 import io.rondo.api.TaskContext;
 import io.rondo.mapreduce.job.HadoopCounters;
 import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.mapreduce.streaming.StreamingTasks;
 import io.rondo.plan.task.WorkerContext;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -92,6 +93,7 @@ final class HadoopAttempt {
                 MRJobConfig.JOB_LOCAL_DIR,
                 Files.createDirectories(directory.resolveSibling("shared")).toString());
         conf.setBoolean(MRJobConfig.SKIP_RECORDS, false);
+        StreamingTasks.replace(conf, work);
         task.localizeConfiguration(conf);
         task.setConf(conf);
     }
