@@ -1,0 +1,97 @@
+package io.rondo.mapreduce.commit;
+
+import io.rondo.api.TaskContext;
+import io.rondo.mapreduce.job.StagedJob;
+import java.io.IOException;
+import java.util.Objects;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.mapreduce.TaskAttemptID;
+
+/**
+ * The part of one attempt, of a map or a reduce, in the commit of its job. The attempt calls {@link #begin} before
+ * Hadoop's task gets its configuration, {@link #beforeCommitTask} when that asks whether it can commit, and {@link #finish}
+ * after it has ended well. The engine closes it.
+ */
+public final class AttemptCommit {
+    private final StagedJob job;
+    private final JobConf conf;
+    private final TaskAttemptID id;
+    private CommitPlan plan;
+    private Notes notes;
+    /** Null unless the job is hidden. */
+    private Place.HiddenAttempt files;
+    /** Null until the attempt has finished. */
+    private String receipt;
+
+    AttemptCommit(StagedJob job, JobConf conf, TaskAttemptID id) {
+        this.job = job;
+        this.conf = conf;
+        this.id = id;
+    }
+
+    /**
+     * Points the configuration to where the attempt writes.
+     *
+     * @param id has a higher number than all earlier attempts of the task
+     * @param context of a plan that has a {@link HadoopOutput} by the name {@link HadoopOutput#NAME}
+     */
+    public static AttemptCommit begin(StagedJob job, JobConf conf, TaskAttemptID id, TaskContext context) {
+        AttemptCommit commit = new AttemptCommit(job, conf, id);
+        context.output(HadoopOutput.NAME).emit(id.toString(), commit);
+        return commit;
+    }
+
+    /** @param name as {@link Attempt#job} */
+    void bind(CommitPlan chosen, String name) throws IOException {
+        plan = chosen;
+        notes = new Notes(job, conf);
+        conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, 0);
+        if (!plan.isolatesAttempts()) {
+            for (int earlier = 0; earlier < id.getId(); earlier++) {
+                notes.add(replaced(earlier));
+            }
+        }
+        if (plan.isHidden()) {
+            files = Place.of(plan.destination().orElseThrow(), name, conf).begin(conf, id, plan);
+        }
+    }
+
+    private String replaced(int attempt) {
+        return "replaced-" + new TaskAttemptID(id.getTaskID(), attempt);
+    }
+
+    /** Throws if the attempt was taken for dead, and must not call {@code commitTask}. */
+    public void beforeCommitTask() throws IOException {
+        if (!plan.isolatesAttempts()
+                && (notes.has(replaced(id.getId())) || notes.has(Notes.COMMITTING) || notes.has(Notes.ENDED))) {
+            throw new IOException(id + " may not commit: it has been replaced, or its job is over.");
+        }
+        if (files != null) {
+            files.written();
+        }
+    }
+
+    /** Hands the attempt's files over. They become part of the output if the master chooses this attempt. */
+    public void finish() throws IOException {
+        receipt = files == null ? "" : files.handOver();
+    }
+
+    String receipt() {
+        return Objects.requireNonNull(receipt, "the attempt has not finished");
+    }
+
+    void close() throws IOException {
+        try {
+            if (receipt == null && notes != null && !plan.isolatesAttempts() && (files != null || !plan.isHidden())) {
+                Committers.ofAttempt(conf, id).abortTask(Committers.context(conf, id));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (files != null) {
+                files.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.rondo.mapreduce.commit;
+
+import io.rondo.plan.storage.BucketLayout;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.FileUtil;
+import org.apache.hadoop.fs.LocalFileSystem;
+import org.apache.hadoop.fs.Options;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsAction;
+import org.apache.hadoop.security.AccessControlException;
+
+/**
+ * A file system with the guarantees that a commit needs. Hadoop's own {@code rename} may move into its target, or copy,
+ * and reports failures by a boolean. Its local file system syncs nothing, and hides checksum files, which are plain files
+ * here.
+ */
+final class Directories {
+    private final FileSystem files;
+    private final boolean local;
+
+    record Child(Path path, boolean directory) {}
+
+    Directories(Path any, Configuration conf) throws IOException {
+        FileSystem named = any.getFileSystem(conf);
+        files = named instanceof LocalFileSystem checksummed ? checksummed.getRaw() : named;
+        local = "file".equals(files.getUri().getScheme());
+    }
+
+    /** A name is not parsed, so it may have a colon. */
+    static Path child(Path directory, String name) {
+        return new Path(directory, new Path(null, null, "./" + name));
+    }
+
+    private static java.nio.file.Path onDisk(Path path) {
+        return java.nio.file.Path.of(path.toUri().getPath());
+    }
+
+    boolean exists(Path path) throws IOException {
+        return local ? Files.exists(onDisk(path), LinkOption.NOFOLLOW_LINKS) : files.exists(path);
+    }
+
+    boolean isFile(Path path) throws IOException {
+        return exists(path) && !files.getFileStatus(path).isDirectory();
+    }
+
+    /** Sorted by name; empty if the directory is missing. */
+    List<Child> list(Path directory) throws IOException {
+        try (Stream<Child> children = local
+                ? Files.list(onDisk(directory))
+                        .map(file ->
+                                new Child(child(directory, file.getFileName().toString()), Files.isDirectory(file)))
+                : Stream.of(files.listStatus(directory)).map(file -> new Child(file.getPath(), file.isDirectory()))) {
+            return children.sorted(Comparator.comparing(Child::path)).toList();
+        } catch (NoSuchFileException | FileNotFoundException e) {
+            return List.of();
+        }
+    }
+
+    void make(Path directory) throws IOException {
+        if (local && !Files.isDirectory(onDisk(directory))) {
+            make(directory.getParent());
+            Files.createDirectories(onDisk(directory));
+            sync(directory.getParent());
+        } else if (!local && !files.mkdirs(directory)) {
+            throw new IOException("The directory " + directory + " cannot be made.");
+        }
+    }
+
+    /** Renames a directory atomically and durably. Throws if the target has any content, or if its parent is missing. */
+    void move(Path from, Path to) throws IOException {
+        rename(from, to, Options.Rename.NONE);
+        sync(to.getParent());
+        sync(from.getParent());
+    }
+
+    private void rename(Path from, Path to, Options.Rename option) throws IOException {
+        if (local) {
+            Files.move(onDisk(from), onDisk(to), StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            FileUtil.rename(files, from, to, option);
+        }
+    }
+
+    /**
+     * Moves what is in one directory into another, where it replaces files of the same names. Each file is in one of the
+     * two at any time, so this may be interrupted and repeated, or run twice at once.
+     */
+    void merge(Path from, Path into) throws IOException {
+        List<Child> children = new ArrayList<>(list(from));
+        children.sort(Comparator.comparing(child -> child.path().getName().equals(BucketLayout.SUCCESS)));
+        for (Child child : children) {
+            Path target = child(into, child.path().getName());
+            if (exists(target) && isFile(target) == child.directory()) {
+                delete(target);
+            }
+            if (child.directory() && exists(target)) {
+                merge(child.path(), target);
+            } else {
+                rename(child.path(), target, child.directory() ? Options.Rename.NONE : Options.Rename.OVERWRITE);
+            }
+        }
+        if (!children.isEmpty()) {
+            sync(into);
+        }
+    }
+
+    /** Deletes a file or tree, if it exists. */
+    void delete(Path path) throws IOException {
+        if (exists(path) && !files.delete(path, true) && exists(path)) {
+            throw new IOException(path + " cannot be deleted.");
+        }
+    }
+
+    /** Creates an empty file, and returns false if it was there. */
+    boolean createFirst(Path file) throws IOException {
+        try {
+            if (local) {
+                Files.createFile(onDisk(file));
+            } else {
+                files.create(file, false).close();
+            }
+        } catch (java.nio.file.FileAlreadyExistsException | org.apache.hadoop.fs.FileAlreadyExistsException e) {
+            return false;
+        }
+        sync(file.getParent());
+        return true;
+    }
+
+    /** Readers find the file whole or not at all. */
+    void write(Path file, byte[] content) throws IOException {
+        Path partial = file.suffix("." + UUID.randomUUID());
+        try (OutputStream out = local ? Files.newOutputStream(onDisk(partial)) : files.create(partial)) {
+            out.write(content);
+        }
+        sync(partial);
+        rename(partial, file, Options.Rename.OVERWRITE);
+        sync(file.getParent());
+    }
+
+    Optional<byte[]> read(Path file) throws IOException {
+        try (InputStream in = local ? Files.newInputStream(onDisk(file)) : files.open(file)) {
+            return Optional.of(in.readAllBytes());
+        } catch (NoSuchFileException | FileNotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Makes a tree durable, if it exists. Other file systems than the local one do that when a file is closed. */
+    void syncTree(Path directory) throws IOException {
+        if (local && exists(directory)) {
+            try (Stream<java.nio.file.Path> tree = Files.walk(onDisk(directory))) {
+                for (java.nio.file.Path entry : tree.toList()) {
+                    if (!Files.isSymbolicLink(entry)) {
+                        force(entry);
+                    }
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+    }
+
+    private void sync(Path path) throws IOException {
+        if (local) {
+            force(onDisk(path));
+        }
+    }
+
+    private static void force(java.nio.file.Path entry) throws IOException {
+        if (Files.isReadable(entry)) { // one may write to a directory that one cannot open
+            try (FileChannel channel = FileChannel.open(entry, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    /** Why an existing directory cannot be renamed to a sibling, as a clause, as far as that is known beforehand. */
+    Optional<String> obstacleToMove(Path directory) throws IOException {
+        if (directory.isRoot()) {
+            return Optional.of("is the root of its file system");
+        } else if (local && Files.isSymbolicLink(onDisk(directory))) {
+            return Optional.of("is a symbolic link");
+        } else if (local
+                && !Files.getFileStore(onDisk(directory)).equals(Files.getFileStore(onDisk(directory.getParent())))) {
+            return Optional.of("is a mount point");
+        }
+        try {
+            if (!local) {
+                files.access(directory.getParent(), FsAction.WRITE);
+            }
+            if (!local || Files.isWritable(onDisk(directory.getParent()))) {
+                return Optional.empty();
+            }
+        } catch (AccessControlException e) {
+            // as below
+        }
+        return Optional.of("lies in a directory that you may not write to");
+    }
+}

@@ -1,0 +1,165 @@
+package io.rondo.mapreduce.commit;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Committer;
+import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.plan.storage.BucketLayout;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rondo's four steps for a Hadoop job. {@code commitJob} runs before the decision, so that its failure fails the job. A
+ * hidden job is then published; any other has shown its output by then, as it does in Hadoop.
+ */
+final class OutputSteps implements Committer {
+    private static final Logger LOG = LoggerFactory.getLogger(OutputSteps.class);
+
+    private final StagedJob staged;
+    private final CommitPlan plan;
+    private final String job;
+    private final Notes notes;
+    private final Optional<Place> place;
+
+    OutputSteps(StagedJob staged, CommitPlan plan, String job) throws IOException {
+        JobConf conf = staged.conf();
+        this.staged = staged;
+        this.plan = plan;
+        this.job = job;
+        this.notes = new Notes(staged, conf);
+        this.place = plan.destination().isPresent()
+                ? Optional.of(Place.of(plan.destination().get(), job, conf))
+                : Optional.empty();
+    }
+
+    private JobCommitter committer() {
+        JobConf conf = staged.conf();
+        conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, 0);
+        if (plan.isHidden()) {
+            conf.set(FileOutputFormat.OUTDIR, place.orElseThrow().work().toString());
+        }
+        return new JobCommitter(staged, conf, notes, plan.isHidden());
+    }
+
+    @Override
+    public void reserve() throws Exception {
+        requireUnended();
+        notes.write(Notes.JOB, job.getBytes(StandardCharsets.UTF_8));
+        try {
+            if (place.isPresent()) {
+                place.get().claim(staged.id());
+            }
+            if (!notes.has(Notes.CHECKED)) {
+                checkAgain();
+                notes.add(Notes.CHECKED);
+            }
+            if (plan.isHidden()) {
+                place.orElseThrow().open();
+            }
+            if (callsCommitter()) {
+                committer().setUp();
+            }
+        } finally {
+            cleanIfLate();
+        }
+    }
+
+    /** In a hidden directory, Hadoop's own {@code setupJob} and {@code abortJob} do nothing that is not done anyway. */
+    private boolean callsCommitter() {
+        return !plan.isHidden() || plan.hasOwnJobSteps();
+    }
+
+    /** Another job may have written the directory since the client has checked it. The format says if that matters. */
+    private void checkAgain() throws IOException, InterruptedException {
+        if (plan.destination().isEmpty()) {
+            return;
+        }
+        JobConf conf = staged.conf();
+        Path destination = plan.destination().get();
+        boolean written = new Directories(destination, conf)
+                .list(destination).stream()
+                        .map(child -> child.path().getName())
+                        .anyMatch(name ->
+                                name.equals(BucketLayout.SUCCESS) || !(name.startsWith("_") || name.startsWith(".")));
+        try {
+            if (written) {
+                Committers.checkOutputSpecs(conf, staged.id());
+            }
+        } catch (org.apache.hadoop.mapred.FileAlreadyExistsException
+                | org.apache.hadoop.fs.FileAlreadyExistsException e) {
+            throw new IllegalPlan(e.getMessage() + ", and nothing in it was touched. Choose another, or remove it.");
+        }
+    }
+
+    private void requireUnended() throws IOException {
+        if (!notes.has(Notes.PLAN) || notes.has(Notes.ENDED)) {
+            throw new IllegalPlan(
+                    "The job " + staged.id() + " is over, or its files in " + staged.directory() + " are gone.");
+        }
+    }
+
+    private void cleanIfLate() throws IOException {
+        if (place.isPresent() && notes.has(Notes.ENDED)) {
+            place.get().clean();
+        }
+    }
+
+    @Override
+    public String prepare(List<String> written) throws Exception {
+        requireUnended();
+        if (!plan.isHidden()) {
+            committer().commit();
+            return "";
+        }
+        try {
+            List<String> withFiles =
+                    written.stream().filter(receipt -> !receipt.isEmpty()).toList();
+            return place.orElseThrow().prepare(withFiles, staged.conf(), plan, notes, committer());
+        } finally {
+            cleanIfLate();
+        }
+    }
+
+    @Override
+    public void publish(String prepared) throws IOException {
+        if (!prepared.isEmpty()) {
+            place.orElseThrow().publish(prepared);
+        }
+    }
+
+    @Override
+    public void clean(Optional<String> published) throws IOException {
+        // A recovery cleans up after a dead job with the sink of the next one, whose committer is not concerned.
+        if (Arrays.equals(notes.read(Notes.JOB).orElse(null), job.getBytes(StandardCharsets.UTF_8))) {
+            notes.add(Notes.ENDED);
+            if (published.isEmpty() && callsCommitter()) {
+                abort();
+            }
+            JobCommitter.forget(staged);
+        }
+        if (place.isPresent()) {
+            place.get().clean();
+        }
+    }
+
+    /** Hadoop too only logs a failure here. */
+    private void abort() throws InterruptedIOException {
+        try {
+            committer().abort();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted in abortJob");
+        } catch (Exception e) {
+            LOG.warn("The committer's abortJob has failed for {}.", staged.id(), e);
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.rondo.mapreduce.commit;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.plan.storage.HiddenNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.JobID;
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.mapreduce.TaskAttemptID;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputCommitter;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+
+/**
+ * An output on a file system with renames. The job works in a sibling, so that code which looks at the parent of its
+ * output finds the real one.
+ *
+ * <pre>
+ * .NAME.rondo-reserved/owner    names the job that may write NAME, as for any job of Rondo
+ * .NAME.rondo-JOB-work/         the output directory as tasks and the committer see it
+ *     _temporary/N/TASK/        what attempt number N has handed over
+ * .NAME.rondo-JOB/open/         takes the work directory as ready/, after commitJob, and is then renamed to closed/
+ * .NAME.rondo-JOB/closed/ready/ renamed to NAME
+ * .NAME.rondo-JOB/aside/        a NAME that existed, while the files are moved into it
+ * </pre>
+ *
+ * A late attempt or call can always make the work directory again. It cannot make the parents of {@code ready} and
+ * {@code aside}, so their renaming shuts it out.
+ */
+final class SiblingDirectory implements Place {
+    private static final String READY = "ready";
+    private static final String ASIDE = "aside";
+    private static final String OWNER = "owner";
+
+    private final Directories files;
+    private final Path destination;
+    private final String job;
+    private final Path reserved;
+    private final Path claim;
+    private final Path work;
+    private final Path temporary;
+    private final Path control;
+    private final Path open;
+    private final Path closed;
+
+    SiblingDirectory(Path destination, String job, Configuration conf) throws IOException {
+        this.files = new Directories(destination, conf);
+        this.destination = destination;
+        this.job = job;
+        this.reserved = sibling(HiddenNames.RESERVED);
+        String brief =
+                UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8)).toString(); // names have 255 bytes
+        this.claim = sibling("claim-" + brief);
+        this.work = sibling(brief + "-work");
+        this.temporary = new Path(work, FileOutputCommitter.PENDING_DIR_NAME);
+        this.control = sibling(brief);
+        this.open = new Path(control, "open");
+        this.closed = new Path(control, "closed");
+    }
+
+    private Path sibling(String suffix) {
+        return Directories.child(destination.getParent(), HiddenNames.beside(destination.getName()) + suffix);
+    }
+
+    @Override
+    public void claim(JobID id) throws IOException {
+        if (!files.exists(reserved)) {
+            files.make(claim);
+            files.write(new Path(claim, OWNER), Place.claimOf(job, id));
+            try {
+                files.move(claim, reserved);
+            } catch (IOException e) {
+                if (!files.exists(reserved)) {
+                    throw e;
+                }
+            }
+        }
+        Optional<byte[]> holder = files.read(new Path(reserved, OWNER));
+        if (!Place.isClaimOf(job, holder)) {
+            throw Place.taken(destination, holder, sibling("*"));
+        }
+    }
+
+    @Override
+    public void open() throws IOException {
+        if (!files.exists(closed)) {
+            files.make(open);
+            files.make(work);
+        }
+    }
+
+    @Override
+    public Path work() {
+        return work;
+    }
+
+    @Override
+    public HiddenAttempt begin(JobConf conf, TaskAttemptID attempt, CommitPlan plan) throws IOException {
+        requireOpen();
+        conf.set(FileOutputFormat.OUTDIR, work.toString());
+        int number = plan.isolatesAttempts() ? attempt.getId() + 1 : 0;
+        if (plan.isolatesAttempts()) { // commitTask then renames the files to a directory of this attempt alone
+            conf.setInt(FileOutputCommitter.FILEOUTPUTCOMMITTER_ALGORITHM_VERSION, 1);
+            conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, number);
+        }
+        return new HiddenAttempt() {
+            @Override
+            public void written() throws IOException {
+                requireOpen();
+                files.syncTree(FileOutputCommitter.getTaskAttemptPath(Committers.context(conf, attempt), work));
+            }
+
+            @Override
+            public String handOver() throws IOException {
+                String receipt = number + "/" + attempt.getTaskID();
+                return plan.isolatesAttempts() && files.exists(new Path(temporary, receipt)) ? receipt : "";
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (!files.exists(open)) {
+                    files.delete(work);
+                }
+            }
+        };
+    }
+
+    private void requireOpen() throws IOException {
+        if (!files.exists(open)) {
+            throw new IOException(open + " is not there. Either the job is over, or this machine does not see the"
+                    + " directory of the output " + destination + " as the others do.");
+        }
+    }
+
+    @Override
+    public String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
+            throws Exception {
+        if (!files.exists(closed)) {
+            if (!files.exists(new Path(open, READY))) {
+                requireOpen();
+                if (!notes.has(Notes.COMMITTED)) {
+                    gather(written, conf, plan, notes);
+                    committer.commit();
+                }
+                if (plan.hasOwnJobSteps()
+                        && !files.exists(work)
+                        && files.exists(open)
+                        && !files.exists(new Path(open, READY))) {
+                    return ""; // commitJob has moved or deleted its directory
+                }
+                files.move(work, new Path(open, READY));
+            }
+            files.move(open, closed);
+        }
+        Path ready = new Path(closed, READY);
+        files.delete(new Path(ready, FileOutputCommitter.PENDING_DIR_NAME)); // of attempts that still ran
+        files.syncTree(ready);
+        if (files.isFile(destination)) {
+            throw new IllegalPlan("The output " + destination + " is a file. Choose another, or remove it.");
+        }
+        return READY;
+    }
+
+    /** Puts the chosen attempts' files where {@code commitTask} would have put them, and as far as is safe beyond. */
+    private void gather(List<String> written, JobConf conf, CommitPlan plan, Notes notes) throws IOException {
+        Path committed = new Path(temporary, "0");
+        if (!notes.has(Notes.GATHERED)) {
+            boolean first = conf.getInt(FileOutputCommitter.FILEOUTPUTCOMMITTER_ALGORITHM_VERSION, 2) == 1;
+            boolean committerMerges = first && plan.hasOwnJobSteps();
+            for (String receipt : written) {
+                Path task = new Path(temporary, receipt);
+                if (!files.exists(task)) {
+                    throw new IOException("The files of a task, in " + task + ", are gone.");
+                }
+                Path target = committerMerges ? new Path(committed, task.getName()) : work;
+                files.make(target);
+                files.merge(task, target);
+            }
+            if (first && !committerMerges) { // Hadoop's own merge loses files if two run at once
+                for (Directories.Child task : files.list(committed)) {
+                    if (task.path().getName().startsWith("task_")) {
+                        files.merge(task.path(), work);
+                    }
+                }
+            }
+            notes.add(Notes.GATHERED);
+        }
+        if (files.exists(work)) {
+            files.make(committed); // an interrupted commitJob may have deleted it
+        } else {
+            throw new IOException("The job's files, in " + work + ", are gone.");
+        }
+    }
+
+    @Override
+    public void publish(String prepared) throws IOException {
+        Path ready = new Path(closed, READY);
+        Path aside = new Path(control, ASIDE);
+        if (!files.exists(closed) && !files.exists(destination)) {
+            throw new IOException("The job's files, in " + ready + ", are gone.");
+        }
+        if (!files.exists(aside) && files.exists(ready)) {
+            if (files.isFile(destination)) {
+                throw new IOException("A file has taken the place of " + destination + ". Move that away.");
+            }
+            boolean adding = files.exists(destination);
+            files.move(adding ? destination : ready, adding ? aside : destination);
+        }
+        if (files.exists(aside)) {
+            files.merge(ready, aside);
+            files.delete(ready);
+            putBack(aside);
+        }
+    }
+
+    private void putBack(Path aside) throws IOException {
+        if (files.exists(destination)) { // as when the program of a dead run is started again
+            files.merge(aside, destination);
+            files.delete(aside);
+        } else {
+            files.move(aside, destination);
+        }
+    }
+
+    @Override
+    public void clean() throws IOException {
+        Path ended = control.suffix("-ended");
+        remove(ended);
+        if (files.exists(control)) {
+            files.move(control, ended);
+            remove(ended);
+        }
+        files.delete(work);
+        files.delete(claim);
+        if (Place.isClaimOf(job, files.read(new Path(reserved, OWNER)))) {
+            files.move(reserved, claim); // so that a reservation always names its job
+            files.delete(claim);
+        }
+    }
+
+    /** A late publication may have set the destination aside once more. */
+    private void remove(Path ended) throws IOException {
+        if (files.exists(new Path(ended, ASIDE))) {
+            putBack(new Path(ended, ASIDE));
+        }
+        files.delete(ended);
+    }
+}
