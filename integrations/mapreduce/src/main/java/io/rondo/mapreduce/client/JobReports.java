@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.JobStatus;
@@ -28,7 +28,9 @@ final class JobReports {
 
     private final JobClient jobs;
     private final UnaryOperator<String> stagingArea;
-    private final Map<JobID, Known> known = new ConcurrentHashMap<>();
+
+    /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
+    private final Map<JobID, Known> known = new ConcurrentSkipListMap<>();
 
     private record Known(String name, TaskReports tasks) {}
 
@@ -87,7 +89,7 @@ final class JobReports {
             for (int i = found.jobs().size() - 1; i >= 0; i--) {
                 ClientProtocol.JobStatus job = found.jobs().get(i);
                 JobNames.parse(job.name())
-                        .filter(named -> named.id().equals(id))
+                        .filter(named -> named.id().compareTo(id) == 0)
                         .ifPresent(named -> submitted(id, ControlCharacters.escaped(named.name()), job.job()));
             }
             if (found.incomplete() && !known.containsKey(id)) {

@@ -56,7 +56,7 @@ public final class TaskLogController extends LogAggregationFileController {
         String name = "";
         if (attempt != null) {
             StageKind kind = TaskReports.kind(attempt.getTaskType())
-                    .filter(any -> attempt.getJobID().equals(id))
+                    .filter(any -> attempt.getJobID().compareTo(id) == 0)
                     .orElseThrow(() -> new IOException(attempt + " is no attempt of a map or a reduce of " + id + "."));
             name = new AttemptId(job, kind.stage(), attempt.getTaskID().getId(), attempt.getId()).name();
         }

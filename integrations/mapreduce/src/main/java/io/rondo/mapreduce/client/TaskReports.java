@@ -11,6 +11,7 @@ import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.mapreduce.job.HadoopCounters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -217,7 +218,7 @@ final class TaskReports {
             Map<String, Long> counters = result.or(() -> running.stream().findFirst())
                     .map(AttemptRun::counters)
                     .orElse(Map.of());
-            Report report = new Report(task, status, attempts, counters(counters));
+            Report report = new Report(task, status, attempts, HadoopCounters.toHadoop(counters));
             report.setRunningTaskAttemptIds(running.stream()
                     .map(run -> hadoopId(task.getJobID(), run.id()))
                     .toList());
@@ -230,12 +231,6 @@ final class TaskReports {
                         attempts.stream().mapToLong(AttemptRun::ended).max().orElse(0));
             }
             return report;
-        }
-
-        private static Counters counters(Map<String, Long> counters) {
-            Counters all = new Counters();
-            counters.forEach((name, value) -> all.findCounter("Rondo", name).setValue(value));
-            return all;
         }
 
         private static List<AttemptRun> with(Outcome outcome, List<AttemptRun> attempts) {
