@@ -59,7 +59,7 @@ class ArchitectureTest {
             new Layer("clients/web", "io.rondo.web.."),
             new Layer("clients/minicluster", "io.rondo.minicluster.."),
             new Layer("clients/cli", "io.rondo.cli.."),
-            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3..", "io.rondo.iceberg.."),
+            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3..", "io.rondo.iceberg..", "io.rondo.mapreduce.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
     /** The packages in which each third-party library may be used. */
@@ -100,6 +100,7 @@ class ArchitectureTest {
                     "Hadoop",
                     List.of("org.apache.hadoop.."),
                     "io.rondo.dfs.hadoop..",
+                    "io.rondo.mapreduce..",
                     "io.rondo.benchmarks.store"), // uses Hadoop's interface
             new Confinement(
                     "Amazon's SDK and its HTTP client",
@@ -163,6 +164,7 @@ class ArchitectureTest {
             "io.rondo.jobmaster.server",
             "io.rondo.kryo",
             "io.rondo.logging",
+            "io.rondo.mapreduce",
             "io.rondo.minicluster",
             "io.rondo.s3",
             "io.rondo.testing",

@@ -15,6 +15,7 @@ import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
@@ -24,6 +25,7 @@ import io.rondo.worker.run.RunSites;
 import io.rondo.worker.run.RunStart;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -97,6 +99,11 @@ public final class EmbeddedEngine implements Engine {
             Thread.currentThread().interrupt();
             throw new RondoException(ErrorKind.RETRYABLE, "interrupted", "The calling thread was interrupted.", e);
         }
+    }
+
+    @Override
+    public Optional<JobClient> master() {
+        return Optional.of(cluster().jobs());
     }
 
     @Override

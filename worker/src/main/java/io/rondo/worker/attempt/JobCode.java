@@ -85,6 +85,8 @@ public final class JobCode implements AutoCloseable {
             JobSubmission submission, JobFile file, Function<Artifact, Path> copies, JobLoaders loaders)
             throws IOException {
         List<URL> urls = new ArrayList<>();
+        List<Path> jars = new ArrayList<>();
+        List<Path> libraries = new ArrayList<>();
         Map<String, Path> sideFiles = new HashMap<>();
         for (Artifact artifact : submission.code().jars()) {
             Path local = copies.apply(artifact);
@@ -93,9 +95,13 @@ public final class JobCode implements AutoCloseable {
             } else {
                 checkJar(artifact, local);
                 urls.add(local.toUri().toURL());
+                (artifact.kind().equals("jar") ? jars : libraries).add(local);
             }
         }
-        return new JobCode(submission, file, loaders, loaders.acquire(submission, urls), sideFiles);
+        URLClassLoader loader = submission.settings().containsKey(JobSubmission.HADOOP_JOB)
+                ? loaders.acquireForHadoop(submission, jars, libraries)
+                : loaders.acquire(submission, urls);
+        return new JobCode(submission, file, loaders, loader, sideFiles);
     }
 
     /**

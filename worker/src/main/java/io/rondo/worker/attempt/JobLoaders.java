@@ -1,16 +1,20 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.engine.planner.HadoopClassLoader;
 import io.rondo.engine.planner.JobClassLoader;
+import io.rondo.engine.planner.SubmitterClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The class loaders of the jobs in one process. The jobs of a workflow share one, so that each finds the code that the
@@ -43,6 +47,18 @@ public final class JobLoaders implements AutoCloseable {
             release(kept.remove(kept.keySet().iterator().next()));
         }
         uses.merge(loader, 1, Integer::sum);
+        return loader;
+    }
+
+    /** The same for a Hadoop job. In its submitter's process it gets the classes that the submitter has loaded. */
+    URLClassLoader acquireForHadoop(JobSubmission job, List<Path> jobJars, List<Path> libraries) throws IOException {
+        Optional<ClassLoader> submitter = SubmitterClasses.borrow(job.settings().get(JobSubmission.HADOOP_JOB));
+        URLClassLoader loader = submitter.isPresent()
+                ? SubmitterClasses.extended(submitter.get(), jobJars, libraries)
+                : HadoopClassLoader.of(jobJars, libraries, JobLoaders.class.getClassLoader());
+        synchronized (this) {
+            uses.put(loader, 1);
+        }
         return loader;
     }
 

@@ -5,6 +5,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.protocol.UserIdentity;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
@@ -14,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.plan.storage.Storage;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Rondo's own engine: masters and a store, in other processes or in this one. */
 public final class ClusterEngine implements Engine {
@@ -45,8 +47,16 @@ public final class ClusterEngine implements Engine {
 
     /** Connects to the masters in {@code rondo.cluster}. Throws if none answers, or if this client is refused. */
     public static ClusterEngine connect(Settings settings) {
-        RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
-                .mustAnswer();
+        return on(RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings), settings);
+    }
+
+    /** The same as another user. On a cluster with certificates, the certificate says who the user is. */
+    public static ClusterEngine connect(Settings settings, UserIdentity user) {
+        return on(RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings, user), settings);
+    }
+
+    private static ClusterEngine on(RemoteStore opened, Settings settings) {
+        RemoteStore remote = opened.mustAnswer();
         return new ClusterEngine(
                 remote.store(),
                 new Storages(remote.store()),
@@ -59,6 +69,11 @@ public final class ClusterEngine implements Engine {
     /** The master's other calls, such as listing jobs and workers. */
     public JobClient jobs() {
         return jobs;
+    }
+
+    @Override
+    public Optional<JobClient> master() {
+        return Optional.of(jobs);
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.rondo.client.engine;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
+import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.storage.Storage;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -57,6 +59,11 @@ public interface Engine extends AutoCloseable {
      * #close}.
      */
     default void removeRecordsBy(Executor lastStep) {}
+
+    /** The master's other calls, such as listing jobs and workers. Empty for an engine without a master. */
+    default Optional<JobClient> master() {
+        return Optional.empty();
+    }
 
     /** Makes a directory in which tasks can write and read. */
     TemporaryDirectory temporaryDirectory();

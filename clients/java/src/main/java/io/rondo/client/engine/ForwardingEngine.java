@@ -3,8 +3,10 @@ package io.rondo.client.engine;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.PathResolution;
+import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.plan.storage.Storage;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Passes all calls on to another engine. Subclasses add to some of them. */
@@ -13,6 +15,11 @@ public abstract class ForwardingEngine implements Engine {
 
     protected ForwardingEngine(Engine engine) {
         this.engine = engine;
+    }
+
+    @Override
+    public Optional<JobClient> master() {
+        return engine.master();
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.ServiceLoader;
  * versions of libraries than the engine. The API and the types it uses always come from the engine, and JDK classes
  * from the JDK.
  */
-public final class JobClassLoader extends AdaptingClassLoader {
+public class JobClassLoader extends AdaptingClassLoader {
     private static final List<String> SHARED = List.of(
             "io.rondo.api.",
             "io.rondo.plan.",
@@ -38,6 +38,8 @@ public final class JobClassLoader extends AdaptingClassLoader {
             "log4j2.xml",
             "org/apache/logging/log4j/core/Logger.class");
 
+    private final List<String> shared;
+
     /** Whether the job has SLF4J without a provider, which would discard all. It gets the engine's then. */
     private final boolean unboundSlf4j;
 
@@ -47,7 +49,13 @@ public final class JobClassLoader extends AdaptingClassLoader {
 
     /** The loader has no name, since that would appear in each line of the stack traces that users read. */
     public JobClassLoader(List<URL> jars, ClassLoader engine) {
+        this(jars, engine, SHARED);
+    }
+
+    /** @param shared the prefixes of the classes that come from the engine if it has them */
+    JobClassLoader(List<URL> jars, ClassLoader engine, List<String> shared) {
         super(jars.toArray(URL[]::new), Integrations.installed().extend(engine));
+        this.shared = shared;
         unboundSlf4j = findResource("org/slf4j/LoggerFactory.class") != null
                 && findResource(
                                 findResource("org/slf4j/spi/SLF4JServiceProvider.class") == null
@@ -77,7 +85,7 @@ public final class JobClassLoader extends AdaptingClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (name.startsWith("java.")
                 || (unboundSlf4j && name.startsWith("org.slf4j."))
-                || SHARED.stream().anyMatch(name::startsWith)) {
+                || shared.stream().anyMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

@@ -120,6 +120,12 @@ public record JobSubmission(
     /** Jobs with equal jars and equal values of this setting may share their classes, and so their static fields. */
     public static final String SHARED_CLASSES = "rondo.shared-classes";
 
+    /**
+     * Only Hadoop's jobs have this setting, which changes how their classes are loaded. If the job runs in its submitter's
+     * process, the value names the loan of that one's class loader.
+     */
+    public static final String HADOOP_JOB = "rondo.hadoop-job";
+
     /** The directory of all job files. */
     public static final String FILES = StorePath.ENGINE_DIRECTORY + "/jobs";
 

@@ -1,0 +1,123 @@
+package io.rondo.mapreduce.client;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.TemporaryDirectory;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.jobmaster.client.JobClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.mapreduce.JobID;
+
+/** An engine, with the directory in which this process stages jobs for it and the jobs that it has submitted. Thread-safe. */
+public final class Session {
+    private static final String STAGING = "staging";
+
+    private final Engine engine;
+    private final Map<JobID, FollowedJob> jobs = new ConcurrentHashMap<>();
+    private TemporaryDirectory directory;
+    private JobReports reports;
+    private boolean closed;
+
+    Session(Engine engine) {
+        this.engine = engine;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    /** Whether its jobs end with this process. */
+    public boolean embedded() {
+        return engine.embedded();
+    }
+
+    JobClient master() throws IOException {
+        return engine.master()
+                .orElseThrow(() -> new IOException("Spark does not report on jobs, tasks or queues here."));
+    }
+
+    synchronized JobReports reports() throws IOException {
+        if (reports == null) {
+            // Only its submitter knows where a job is staged.
+            reports = new JobReports(master(), user -> "/" + STAGING);
+        }
+        return reports;
+    }
+
+    /** A directory that tasks can read and other users cannot. */
+    synchronized Path stagingArea() throws IOException {
+        requireOpen();
+        if (directory == null) {
+            directory = engine.temporaryDirectory();
+        }
+        String uri = directory.output(STAGING);
+        return StoreUri.isInStore(uri)
+                ? new Path("rondo", engine.paths().masters().get(0).toString(), StoreUri.path(uri))
+                : new Path(URI.create(uri));
+    }
+
+    private void requireOpen() throws IOException {
+        if (closed) {
+            throw new IOException("This process is ending, so it submits no more jobs.");
+        }
+    }
+
+    /** Starts a job. {@link #close} waits meanwhile, so that it misses none. */
+    synchronized FollowedJob start(JobID id, String name, Path file, Engine.PreparedJob job, Runnable release)
+            throws IOException {
+        requireOpen();
+        TemporaryDirectory staging = directory;
+        FollowedJob followed = new FollowedJob(engine, job.start().get(), id, name, file, () -> {
+            release.run();
+            staging.remove(STAGING + "/" + id);
+        });
+        jobs.put(id, followed);
+        followed.follow();
+        if (engine.master().isPresent()) {
+            reports().submitted(id, name, followed.rondoId());
+        }
+        return followed;
+    }
+
+    /** Empty for a job of another process. */
+    Optional<FollowedJob> job(JobID id) {
+        return Optional.ofNullable(jobs.get(id));
+    }
+
+    public List<FollowedJob> unfinished() {
+        return jobs.values().stream().filter(job -> !job.hasEnded()).toList();
+    }
+
+    /** Submits no more jobs, and returns those that have not ended. */
+    public synchronized List<FollowedJob> stopSubmitting() {
+        closed = true;
+        return unfinished();
+    }
+
+    /** Jobs on a cluster go on, and their files stay until the master removes them. Embedded ones are killed. */
+    void close() {
+        boolean needed = !stopSubmitting().isEmpty();
+        try {
+            if (engine.embedded()) { // its jobs end first, since they need their files to abort
+                engine.close();
+                removeDirectory();
+            } else if (!needed) {
+                removeDirectory();
+            }
+        } catch (RondoException e) {
+            System.err.println("Rondo could not clean up: " + e.getMessage());
+        }
+    }
+
+    private synchronized void removeDirectory() {
+        if (directory != null) {
+            directory.close();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.rondo.mapreduce.client;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
+import io.rondo.client.engine.Engine;
+import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planner.SubmitterClasses;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.mapreduce.job.StagedJob;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLClassLoader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.mapreduce.Job;
+import org.apache.hadoop.mapreduce.JobSubmissionFiles;
+import org.apache.hadoop.mapreduce.MRConfig;
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.security.Credentials;
+import org.apache.hadoop.security.UserGroupInformation;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accompanies a job while Hadoop stages it, and then submits it as a program of Rondo. */
+final class Submission {
+    private static final Logger LOG = LoggerFactory.getLogger(Submission.class);
+
+    /** A poll costs no call, since {@link FollowedJob} has the answer. */
+    private static final int POLL_MILLIS = 25;
+
+    private static final String DEFAULT_QUEUE = "default";
+
+    private final Session session;
+    private final Configuration conf;
+    private final JobClassPath classPath;
+    private Map<String, String> hidden = Map.of();
+
+    /** @param conf the job's own, of which nothing has been staged yet */
+    Submission(Session session, Configuration conf) throws IOException {
+        Refusals.check(conf);
+        this.session = session;
+        this.conf = conf;
+        this.classPath = new JobClassPath(conf, session.embedded());
+        conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
+        conf.set(MRJobConfig.SHARED_CACHE_MODE, "disabled"); // a service of YARN
+        conf.setBoolean(Job.USE_WILDCARD_FOR_LIBJARS, false);
+        for (String key : List.of(Job.COMPLETION_POLL_INTERVAL_KEY, Job.PROGRESS_MONITOR_POLL_INTERVAL_KEY)) {
+            if (isDefault(conf, key)) {
+                conf.setInt(key, POLL_MILLIS);
+            }
+        }
+    }
+
+    /** Whether neither the site nor the job has set a property. */
+    static boolean isDefault(Configuration conf, String key) {
+        String[] sources = conf.getPropertySources(key);
+        return sources == null || (sources.length > 0 && sources[0].matches("(core|hdfs|mapred|yarn)-default\\.xml"));
+    }
+
+    /** Takes the secrets out of the configuration until the job is submitted, unless it stays in this process. */
+    void beforeConfIsWritten() throws IOException {
+        if (session.embedded()) {
+            return;
+        }
+        hidden = Secrets.in(conf);
+        hidden.keySet().forEach(conf::unset);
+        Set<String> missed = new TreeSet<>(hidden.keySet());
+        missed.remove(SettingKey.SECRETS.key());
+        if (!missed.isEmpty()) {
+            LOG.warn(
+                    "Secrets are not stored with a job, so its tasks do not get {}. They reach buckets with their"
+                            + " worker's keys, and find the worker's variable NAME in a property set to ${env.NAME}.",
+                    String.join(", ", missed));
+        }
+    }
+
+    FollowedJob submit(StagedJob job, Credentials credentials) throws IOException {
+        hidden.forEach(conf::set);
+        write(credentials, job);
+        SubmitterClasses.Loan loan = session.embedded() ? SubmitterClasses.lend(classPath.loader()) : null;
+        Runnable release = () -> {
+            if (loan != null) {
+                loan.close();
+            }
+            classPath.close();
+        };
+        boolean started = false;
+        try {
+            Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
+            FollowedJob followed =
+                    session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
+            started = true;
+            return followed;
+        } catch (RondoException | IllegalPlan e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e.getCause());
+        } finally {
+            if (!started) {
+                release.run();
+            }
+        }
+    }
+
+    /** Hadoop adds a key for its shuffle to the credentials of every job, which nobody needs here. */
+    private void write(Credentials credentials, StagedJob job) throws IOException {
+        if (credentials.numberOfTokens() > 0 || credentials.numberOfSecretKeys() > 1) {
+            FileSystem files = job.directory().getFileSystem(conf);
+            try (FSDataOutputStream out =
+                    FileSystem.create(files, job.credentialsFile(), JobSubmissionFiles.JOB_DIR_PERMISSION)) {
+                credentials.writeTokenStorageToStream(out);
+            }
+        }
+    }
+
+    private Engine.PreparedJob prepare(StagedJob job, String loan) throws IOException {
+        JobClassPath.Jars jars = classPath.staged();
+        try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
+            Program program = LoadedProgram.instantiate(
+                    LoadedProgram.asProgram(
+                            LoadedProgram.find("io.rondo.mapreduce.program.HadoopProgram", List.of(), loader)),
+                    List.of());
+            JobRequest plain = JobRequest.of(
+                    new LoadedProgram(program, loader), job.arguments(), List.of(), Map.of(), settings(), false);
+            Map<String, String> settings = new HashMap<>(plain.settings());
+            settings.put(JobSubmission.HADOOP_JOB, loan);
+            return session.engine()
+                    .prepare(new JobRequest(
+                            plain.program(),
+                            jars.jobJars(),
+                            plain.arguments(),
+                            jars.libraries(),
+                            List.of(),
+                            settings,
+                            SaveMode.ERROR_IF_EXISTS,
+                            plain.splitBytes(),
+                            plain.reducers(),
+                            UserGroupInformation.getCurrentUser().getShortUserName()));
+        }
+    }
+
+    /** Rondo's settings, and those of Hadoop that mean the same where the site or the job has set them. */
+    private Settings settings() {
+        Map<String, String> all = new HashMap<>(Sessions.settings(conf).given());
+        String queue = conf.getTrimmed(MRJobConfig.QUEUE_NAME, "");
+        if (!queue.isEmpty() && !queue.equals(DEFAULT_QUEUE)) {
+            all.putIfAbsent(SettingKey.QUEUE.key(), queue);
+        }
+        if (!isDefault(conf, MRJobConfig.TASK_TIMEOUT)) {
+            all.putIfAbsent(
+                    SettingKey.TASK_TIMEOUT.key(), Math.max(0, conf.getLong(MRJobConfig.TASK_TIMEOUT, 0)) + "ms");
+        }
+        boolean reduces = conf.getInt(MRJobConfig.NUM_REDUCES, 1) > 0;
+        if (!conf.getBoolean(MRJobConfig.MAP_SPECULATIVE, true)
+                || (reduces && !conf.getBoolean(MRJobConfig.REDUCE_SPECULATIVE, true))) {
+            all.put(SettingKey.SPECULATION.key(), "false");
+        }
+        return Settings.of(all);
+    }
+}
