@@ -26,6 +26,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
     private final Emitter<K, V> out;
     private final AttemptTimer.Work work;
     private final Thread thread = Thread.currentThread();
+    private final boolean anyThread;
     /** True while a record is being written, and after a failure. */
     private boolean writing;
     /** A RuntimeException or an Error. */
@@ -39,6 +40,12 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
      * @param work the kind of work that a sampled record's time counts as
      */
     CheckedEmitter(RunningAttempt attempt, Emitter<K, V> out, AttemptTimer.Work work) {
+        this(attempt, out, work, false);
+    }
+
+    /** @param anyThread whether other threads may emit too, because the caller lets only one do so at a time */
+    CheckedEmitter(RunningAttempt attempt, Emitter<K, V> out, AttemptTimer.Work work, boolean anyThread) {
+        this.anyThread = anyThread;
         this.attempt = attempt;
         this.work = work;
         this.out = out;
@@ -46,7 +53,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
 
     @Override
     public void emit(K key, V value) {
-        if (writing || Thread.currentThread() != thread) {
+        if (writing || isOnForbiddenThread()) {
             refuse();
         }
         attempt.checkCancelled();
@@ -104,8 +111,12 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 || UserCode.isJvmFailure(e);
     }
 
+    private boolean isOnForbiddenThread() {
+        return Thread.currentThread() != thread && !anyThread;
+    }
+
     private void refuse() {
-        if (Thread.currentThread() != thread) {
+        if (isOnForbiddenThread()) {
             attempt.refuseThread("emitted-elsewhere", "emitted a record");
         }
         check();

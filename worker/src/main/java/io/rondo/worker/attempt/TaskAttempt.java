@@ -115,7 +115,9 @@ final class TaskAttempt implements TaskHost {
 
     private TaskInput openInput() throws IOException, InterruptedException {
         if (head.operation() instanceof Operation.Receive receive) {
-            return new PartitionInput(this, receive, shuffles);
+            return receive.shuffle().format().isRaw()
+                    ? new RawPartitionInput(this, receive.shuffle(), shuffles)
+                    : new PartitionInput(this, receive, shuffles);
         }
         InputSplit split = code.file().splits().get(graph.split(stage, id.task()));
         return new SplitInput(this, graph.plan().inputs().get(split.input()), split, services.storages());
@@ -294,7 +296,7 @@ final class TaskAttempt implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
         int index = stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id());
-        sent.add(new CheckedEmitter<>(attempt, mapOutput.shuffle(index), Work.SORTING));
+        sent.add(new CheckedEmitter<>(attempt, mapOutput.shuffle(index), Work.SORTING, shuffle.format().isRaw()));
         return sent.get(sent.size() - 1);
     }
 

@@ -40,7 +40,7 @@ public final class MergedRecords<K, V> implements AutoCloseable {
         this.shape = shape;
         this.views = views;
         this.merge = merge;
-        this.merger = new Merger(merge.sources());
+        this.merger = new Merger(merge.sources(), shape.keys().order());
         this.folded = shape.fold().isPresent() ? new FoldedMerge<>(shape, merger) : null;
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.engine.merge;
 
+import io.rondo.plan.codec.EncodedOrder;
+import java.util.Optional;
 import io.rondo.engine.segment.KeyOrder;
 import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.engine.segment.SegmentSource;
@@ -17,6 +19,8 @@ final class Merger implements AutoCloseable {
     private final int[] tree;
 
     private final boolean[] done;
+    /** Null if the keys' bytes sort. Otherwise no prefix is cached, so that each match is a tie which this order breaks. */
+    private final EncodedOrder order;
 
     /** By cursor: the first and second eight bytes of its key, with the sign flipped so that they compare as signed. */
     private final long[] firsts;
@@ -30,7 +34,9 @@ final class Merger implements AutoCloseable {
 
     private boolean started;
 
-    Merger(List<? extends SegmentSource> sources) throws IOException {
+    /** @param order empty for that of the keys' bytes */
+    Merger(List<? extends SegmentSource> sources, Optional<EncodedOrder> order) throws IOException {
+        this.order = order.orElse(null);
         List<SegmentCursor> open = new ArrayList<>();
         boolean all = false;
         try {
@@ -87,8 +93,10 @@ final class Merger implements AutoCloseable {
             if (record.repeatsKey) {
                 return false;
             }
-            firsts[cursor] = record.prefix ^ Long.MIN_VALUE;
-            seconds[cursor] = KeyOrder.prefix(record.key, 0, record.keyLength, Long.BYTES) ^ Long.MIN_VALUE;
+            if (order == null) {
+                firsts[cursor] = record.prefix ^ Long.MIN_VALUE;
+                seconds[cursor] = KeyOrder.prefix(record.key, 0, record.keyLength, Long.BYTES) ^ Long.MIN_VALUE;
+            }
         } else {
             done[cursor] = true;
             firsts[cursor] = Long.MAX_VALUE;
@@ -158,8 +166,10 @@ final class Merger implements AutoCloseable {
         SegmentCursor left = cursors[a];
         SegmentCursor right = cursors[b];
 
-        int order = KeyOrder.compareRest(left.key, 0, left.keyLength, right.key, 0, right.keyLength);
-        return order != 0 ? order < 0 : a < b;
+        int sign = order == null
+                ? KeyOrder.compareRest(left.key, 0, left.keyLength, right.key, 0, right.keyLength)
+                : order.compare(left.key, 0, left.keyLength, right.key, 0, right.keyLength);
+        return sign != 0 ? sign < 0 : a < b;
     }
 
     @Override

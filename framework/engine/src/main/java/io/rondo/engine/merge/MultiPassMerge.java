@@ -78,7 +78,7 @@ final class MultiPassMerge<K, V> implements AutoCloseable {
         Files.createDirectories(scratch);
         Path file = scratch.resolve("merge-" + UUID.randomUUID());
         boolean whole = false;
-        try (Merger merger = new Merger(window);
+        try (Merger merger = merge.merger(window);
                 OutputStream out = new BufferedOutputStream(new SpillOutputStream(file, timer), STREAM_BUFFER)) {
             SegmentWriter writer = new SegmentWriter(out);
             writer.begin();

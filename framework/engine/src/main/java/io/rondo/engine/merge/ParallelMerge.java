@@ -111,7 +111,7 @@ public final class ParallelMerge implements AutoCloseable {
             throws IOException {
         try (MultiPassMerge<K, V> merge =
                         MultiPassMerge.of(part, shape, settings.scratch(), fanIn, new AttemptTimer());
-                Merger merger = new Merger(merge.sources())) {
+                Merger merger = new Merger(merge.sources(), shape.keys().order())) {
             OutputStream out = pipe.in();
             SegmentWriter writer = new SegmentWriter(out);
             writer.begin();

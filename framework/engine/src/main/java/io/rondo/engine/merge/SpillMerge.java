@@ -35,13 +35,17 @@ public final class SpillMerge<K, V> {
                 }
             }
             writer.begin();
-            try (Merger merger = new Merger(sources)) {
+            try (Merger merger = merger(sources)) {
                 write(merger, writer);
             }
             segments.add(writer.end(offset));
             offset += segments.get(partition).length();
         }
         return segments;
+    }
+
+    Merger merger(List<SegmentSource> sources) throws IOException {
+        return new Merger(sources, shape.keys().order());
     }
 
     void write(Merger merger, SegmentWriter writer) throws IOException {

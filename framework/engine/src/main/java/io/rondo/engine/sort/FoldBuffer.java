@@ -345,7 +345,7 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     }
 
     /** The keys, by number of their entry. */
-    private final class Keys implements PointerSort.Keys {
+    private final class Keys implements KeySort.Keys {
         @Override
         public byte[] bytes() {
             return arena.bytes;

@@ -7,7 +7,7 @@ package io.rondo.engine.sort;
 final class KeyPrefetch {
     private static final int BATCH = 64;
 
-    private final PointerSort.Keys keys;
+    private final KeySort.Keys keys;
     private final int[] pointers;
     private final int[] starts = new int[BATCH];
     private final int[] lengths = new int[BATCH];
@@ -17,7 +17,7 @@ final class KeyPrefetch {
     @SuppressWarnings("unused")
     private int touched;
 
-    KeyPrefetch(PointerSort.Keys keys, int[] pointers) {
+    KeyPrefetch(KeySort.Keys keys, int[] pointers) {
         this.keys = keys;
         this.pointers = pointers;
     }

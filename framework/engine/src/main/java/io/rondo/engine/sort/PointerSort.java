@@ -9,27 +9,13 @@ import java.util.Arrays;
  * bytes that all of them share. Small ranges use insertion sort. Pending ranges are in a list and not on the thread's
  * stack, since the keys determine how many levels there are.
  */
-final class PointerSort {
+final class PointerSort implements KeySort {
     /** The bits of a digit at most: writing to more buckets at once would miss the cache. */
     private static final int MAX_DIGIT = 11;
 
     private static final int INSERTION = 24;
     /** Ints of a pending range: from, to and depth. */
     private static final int RANGE = 3;
-
-    /** The keys by pointer. */
-    interface Keys {
-        byte[] bytes();
-
-        int offset(int pointer);
-
-        int length(int pointer);
-
-        /** The bytes of the key and of what is written with it. */
-        default int recordLength(int pointer) {
-            return length(pointer);
-        }
-    }
 
     private final Keys keys;
     private long[] prefixes;
@@ -43,8 +29,8 @@ final class PointerSort {
         this.keys = keys;
     }
 
-    /** Sorts {@code pointers[from..to)} in place. */
-    void sort(int[] all, int from, int to) {
+    @Override
+    public void sort(int[] all, int from, int to) {
         pointers = all;
         if (prefixes == null || prefixes.length < to) {
             prefixes = new long[all.length]; // once for all partitions, which are ranges of one array

@@ -1,5 +1,6 @@
 package io.rondo.engine.sort;
 
+import io.rondo.plan.shuffle.RawKey;
 import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.SegmentWriter;
@@ -78,7 +79,7 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
             shape.keys().write(key, arena);
             int keyLength = arena.position - start;
             shape.values().write(value, arena);
-            int partition = shape.partition(arena.bytes, start, keyLength);
+            int partition = key instanceof RawKey raw ? raw.partition : shape.partition(arena.bytes, start, keyLength);
             append(partition, start, keyLength, arena.position - start - keyLength);
             added = true;
         } catch (Arena.Full e) {
@@ -115,7 +116,7 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
 
     @Override
     public List<MapOutput.Segment> write(OutputStream out) throws IOException {
-        PointerSort.Keys keys = new PointerSort.Keys() {
+        KeySort.Keys keys = new KeySort.Keys() {
             @Override
             public byte[] bytes() {
                 return arena.bytes;
@@ -136,7 +137,7 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
                 return length(pointer) + index[ENTRY * pointer + 2];
             }
         };
-        PointerSort sort = new PointerSort(keys);
+        KeySort sort = KeySort.of(keys, shape.keys().order());
         PartitionBuckets buckets = PartitionBuckets.of(partitions, entries, shape.partitions());
         List<MapOutput.Segment> segments = new ArrayList<>();
         SegmentWriter writer = new SegmentWriter(out);

@@ -1,5 +1,6 @@
 package io.rondo.plan.codec;
 
+import java.util.Optional;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -18,6 +19,14 @@ public interface Codec<T> {
     T read(ByteInput in);
 
     boolean ordered();
+
+    /**
+     * The order in which a shuffle sorts and merges encoded keys, if it is not that of their bytes. Keys that have one
+     * cannot be folded or cut into ranges.
+     */
+    default Optional<EncodedOrder> order() {
+        return Optional.empty();
+    }
 
     /** The type's name, part of the plan's fingerprint. */
     String name();

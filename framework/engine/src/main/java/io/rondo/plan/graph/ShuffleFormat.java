@@ -1,5 +1,6 @@
 package io.rondo.plan.graph;
 
+import io.rondo.plan.shuffle.RawKeys;
 import io.rondo.api.Combiner;
 import io.rondo.api.Partitioner;
 import io.rondo.plan.codec.Codec;
@@ -30,7 +31,12 @@ public record ShuffleFormat(
 
     /** Whether the hash of a key chooses its partition. */
     public boolean isHashed() {
-        return partitioner.isEmpty() && !totalOrder;
+        return partitioner.isEmpty() && !totalOrder && !isRaw();
+    }
+
+    /** Whether the tasks encode, partition and group the records themselves. */
+    public boolean isRaw() {
+        return (Codec<?>) keys instanceof RawKeys;
     }
 
     /** Whether sending a record may call a function of the program. */

@@ -3,6 +3,7 @@ package io.rondo.engine.merge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.Optional;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.engine.segment.TestSegments;
 import io.rondo.engine.segment.TestSegments.Pair;
@@ -46,7 +47,7 @@ class MergerTest {
         }
         all.sort((a, b) -> Arrays.compareUnsigned(a.key(), b.key()));
         List<Pair> merged = new ArrayList<>();
-        try (Merger merger = new Merger(sources)) {
+        try (Merger merger = new Merger(sources, Optional.empty())) {
             while (merger.next()) {
                 merged.add(Pair.of(merger.current()));
             }
@@ -75,9 +76,9 @@ class MergerTest {
                 throw new IllegalStateException("not there");
             }
         };
-        assertThrows(Exception.class, () -> new Merger(List.of(sound, sound, missing)));
+        assertThrows(Exception.class, () -> new Merger(List.of(sound, sound, missing), Optional.empty()));
         assertEquals(2, closed[0]);
-        assertThrows(IOException.class, () -> new Merger(List.of(sound, sound, sound)).close());
+        assertThrows(IOException.class, () -> new Merger(List.of(sound, sound, sound), Optional.empty()).close());
         assertEquals(5, closed[0]);
     }
 }

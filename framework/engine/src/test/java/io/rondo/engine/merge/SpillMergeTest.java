@@ -36,13 +36,13 @@ class SpillMergeTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SegmentWriter writer = new SegmentWriter(bytes);
         writer.begin();
-        try (Merger merger = new Merger(spills)) {
+        try (Merger merger = new Merger(spills, Optional.empty())) {
             new SpillMerge<>(shape).write(merger, writer);
         }
         MapOutput.Segment merged = writer.end(0);
         assertEquals(4, merged.records(), "three, three and one of the large key, and all of the small one");
 
-        try (Merger merger = new Merger(List.of(TestSegments.source(bytes.toByteArray(), merged)))) {
+        try (Merger merger = new Merger(List.of(TestSegments.source(bytes.toByteArray(), merged)), Optional.empty())) {
             FoldedMerge<String, Growing> last = new FoldedMerge<>(shape, merger);
             last.next();
             assertEquals(new Growing(2_800_000), last.value());

@@ -79,7 +79,7 @@ class PointerSortTest {
     }
 
     /** Keys stored one after the other in one array. */
-    private record Listed(byte[] bytes, int[] offsets) implements PointerSort.Keys {
+    private record Listed(byte[] bytes, int[] offsets) implements KeySort.Keys {
         Listed(byte[][] keys) {
             this(new byte[Arrays.stream(keys).mapToInt(key -> key.length).sum()], new int[keys.length + 1]);
             for (int i = 0; i < keys.length; i++) {

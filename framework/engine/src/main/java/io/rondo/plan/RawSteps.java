@@ -1,0 +1,38 @@
+package io.rondo.plan;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.Codecs;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.ShuffleFormat;
+import io.rondo.plan.graph.StepTypes;
+import io.rondo.plan.shuffle.RawKey;
+import io.rondo.plan.shuffle.RawKeys;
+import io.rondo.plan.shuffle.RawPartition;
+import java.util.Optional;
+
+/** Steps for another framework's tasks, which encode, partition and group their records themselves. Only workers run them. */
+public final class RawSteps {
+    private RawSteps() {}
+
+    /**
+     * Sorts the records within their partitions. Each task of the next stage then has one record, even if its partition
+     * is empty: the partition's number and a cursor over it.
+     *
+     * @param records straight from a mapper, which may emit on any thread, but on one at a time
+     */
+    @SuppressWarnings("unchecked") // the plan holds records as objects
+    public static Dataset<Integer, RawPartition> shuffle(
+            Dataset<RawKey, ByteView> records, RawKeys keys, int partitions) {
+        ShuffleFormat format = new ShuffleFormat(
+                (Codec<Object>) (Codec<?>) keys,
+                Codecs.key(DataType.of(ByteView.class)),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                partitions);
+        StepTypes types = StepTypes.of(DataType.of(Integer.class), DataType.of(RawPartition.class));
+        return new RecordedDataset<>(((RecordedDataset<?, ?>) records).use().gather("shuffle", format, types));
+    }
+}

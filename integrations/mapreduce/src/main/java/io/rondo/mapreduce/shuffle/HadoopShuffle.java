@@ -1,0 +1,43 @@
+package io.rondo.mapreduce.shuffle;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.codec.EncodedOrder;
+import io.rondo.plan.shuffle.RawKey;
+import io.rondo.plan.shuffle.RawKeys;
+import io.rondo.plan.shuffle.RawPartition;
+import java.util.Optional;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapred.JobConfigurable;
+import org.apache.hadoop.mapred.MapOutputCollector;
+import org.apache.hadoop.mapred.RawKeyValueIterator;
+
+/**
+ * Connects one attempt of a Hadoop task to the engine's shuffle. The comparator is made from the task's own
+ * configuration, as it may need the task's cache files, and is there before the engine compares the first keys.
+ */
+public final class HadoopShuffle {
+    private Optional<EncodedOrder> order = Optional.empty();
+
+    public RawKeys keys() {
+        return new RawKeys(() -> order);
+    }
+
+    /** For the task's thread. */
+    public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out, TaskContext context) {
+        return new MapCollector<>(this::configure, new Sender(out), context);
+    }
+
+    /** The result is a {@link JobConfigurable}, which needs the task's configuration before it is read. */
+    public RawKeyValueIterator records(RawPartition partition) {
+        return new ReduceRecords(partition, this::configure);
+    }
+
+    private KeyForm configure(JobConf task) {
+        Comparators.unshare(task);
+        KeyForm form = KeyForm.of(task);
+        order = Comparators.order(task, form);
+        return form;
+    }
+}
