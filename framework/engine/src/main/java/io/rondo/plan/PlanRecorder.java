@@ -206,6 +206,13 @@ final class PlanRecorder implements Plan {
         flow.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
     }
 
+    /** Adds a named output, which takes the records of a step too. */
+    void writeByName(Flow flow, String outputName, Sink<?, ?> sink) {
+        writes++;
+        output(outputName, sink);
+        flow.then("write", new Action.Write(outputs.size() - 1), flow.types());
+    }
+
     /** Adds the output that the job's settings ask for. A program may have taken its usual name. */
     void writeRejects(Flow flow, Output<?, ?> files) {
         boolean taken = outputs.stream().anyMatch(output -> output.name().equals("rejects"));

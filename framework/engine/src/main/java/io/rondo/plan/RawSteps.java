@@ -2,6 +2,7 @@ package io.rondo.plan;
 
 import io.rondo.api.Dataset;
 import io.rondo.api.codec.ByteView;
+import io.rondo.api.io.Sink;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
@@ -34,5 +35,11 @@ public final class RawSteps {
                 partitions);
         StepTypes types = StepTypes.of(DataType.of(Integer.class), DataType.of(RawPartition.class));
         return new RecordedDataset<>(((RecordedDataset<?, ?>) records).use().gather("shuffle", format, types));
+    }
+
+    /** Ends a chain of steps at a named output, which is then the only one that the plan needs. */
+    public static void writeByName(Dataset<?, ?> records, String name, Sink<?, ?> sink) {
+        Flow flow = ((RecordedDataset<?, ?>) records).use();
+        flow.plan().writeByName(flow, name, sink);
     }
 }

@@ -5,7 +5,6 @@ import io.rondo.engine.merge.MergedBytes;
 import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.segment.SegmentCursor;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
 import io.rondo.plan.shuffle.RawPartition;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.task.Pipeline;
@@ -79,7 +78,6 @@ final class RawPartitionInput implements TaskInput, RawPartition {
     }
 
     private SegmentCursor timedNext() throws IOException {
-        attempt.reportProgress(Progress.FETCHING + (1 - Progress.FETCHING) * read.fraction(), task::counters);
         long before = attempt.timer().spent();
         SegmentCursor record = merged.next();
         attempt.timer().addSample(AttemptTimer.Work.MERGING, before);
@@ -99,11 +97,6 @@ final class RawPartitionInput implements TaskInput, RawPartition {
     @Override
     public double fraction() {
         return read.fraction();
-    }
-
-    @Override
-    public void describeKeyBy(Object description) {
-        attempt.position().group(description);
     }
 
     @Override

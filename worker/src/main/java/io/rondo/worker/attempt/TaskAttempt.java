@@ -296,7 +296,11 @@ final class TaskAttempt implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
         int index = stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id());
-        sent.add(new CheckedEmitter<>(attempt, mapOutput.shuffle(index), Work.SORTING, shuffle.format().isRaw()));
+        sent.add(new CheckedEmitter<>(
+                attempt,
+                mapOutput.shuffle(index),
+                Work.SORTING,
+                shuffle.format().isRaw()));
         return sent.get(sent.size() - 1);
     }
 

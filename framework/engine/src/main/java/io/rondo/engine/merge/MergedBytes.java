@@ -46,7 +46,8 @@ public final class MergedBytes implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (MultiPassMerge<?, ?> files = passes) {
+        MultiPassMerge<?, ?> files = passes;
+        try (files) {
             if (merger != null) {
                 merger.close();
             }

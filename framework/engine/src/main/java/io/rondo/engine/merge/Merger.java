@@ -1,13 +1,13 @@
 package io.rondo.engine.merge;
 
-import io.rondo.plan.codec.EncodedOrder;
-import java.util.Optional;
 import io.rondo.engine.segment.KeyOrder;
 import io.rondo.engine.segment.SegmentCursor;
 import io.rondo.engine.segment.SegmentSource;
+import io.rondo.plan.codec.EncodedOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Merges sorted segments with a tree of losers (Knuth, TAOCP 3, 5.4.1) over cached key prefixes. Equal keys keep the

@@ -63,7 +63,8 @@ public final class ReduceInput<K, V> implements Groups<K, V>, AutoCloseable {
         MultiPassMerge<K, V> merge = MultiPassMerge.of(sources, shape, settings.scratch(), settings.fanIn(), timer);
         boolean open = false;
         try {
-            ReduceInput<K, V> input = new ReduceInput<>(shape, new Merger(merge.sources(), shape.keys().order()), merge, timer);
+            ReduceInput<K, V> input = new ReduceInput<>(
+                    shape, new Merger(merge.sources(), shape.keys().order()), merge, timer);
             timer.switchTo(before);
             open = true;
             return input;

@@ -1,9 +1,9 @@
 package io.rondo.engine.sort;
 
-import io.rondo.plan.shuffle.RawKey;
 import io.rondo.engine.resources.DataSettings;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.SegmentWriter;
+import io.rondo.plan.shuffle.RawKey;
 import io.rondo.plan.shuffle.ShuffleShape;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package io.rondo.plan.codec;
 
-import java.util.Optional;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Encodes and decodes values of a type. A codec may read to the end of its input; the caller sets the limit.

@@ -1,10 +1,10 @@
 package io.rondo.plan.graph;
 
-import io.rondo.plan.shuffle.RawKeys;
 import io.rondo.api.Combiner;
 import io.rondo.api.Partitioner;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Pair;
+import io.rondo.plan.shuffle.RawKeys;
 import java.util.Optional;
 
 /**

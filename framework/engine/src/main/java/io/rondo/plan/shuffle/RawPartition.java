@@ -20,7 +20,4 @@ public interface RawPartition {
 
     /** The part that has been read, from 0 to 1. */
     double fraction();
-
-    /** Lets the message of a failure name the key at which the task is, by this object's {@code toString}. */
-    void describeKeyBy(Object description);
 }

@@ -3,7 +3,6 @@ package io.rondo.engine.merge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.util.Optional;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.engine.segment.TestSegments;
 import io.rondo.engine.segment.TestSegments.Pair;
@@ -13,6 +12,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

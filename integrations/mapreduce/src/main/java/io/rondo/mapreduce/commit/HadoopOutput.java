@@ -24,6 +24,11 @@ public final class HadoopOutput implements Sink<Object, Object> {
         this.plan = CommitPlan.of(job);
     }
 
+    /** Whether two attempts of a task may run at once. */
+    public boolean allowsSpeculation() {
+        return plan.allowsSpeculation();
+    }
+
     /** A recovery finds the sinks of dead runs by their names, so that of a directory is the same for all jobs. */
     @Override
     public String name() {

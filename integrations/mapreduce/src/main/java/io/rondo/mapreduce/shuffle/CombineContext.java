@@ -17,7 +17,6 @@ final class CombineContext<K, V> extends TaskInputOutputContextImpl<K, V, K, V> 
     private final Serialized<V> values;
     private final OutputCollector<K, V> out;
     private final Values iterator = new Values();
-    private final Iterable<V> iterable = () -> iterator;
     private TableCursor records;
     private K key;
     private V value;
@@ -78,7 +77,7 @@ final class CombineContext<K, V> extends TaskInputOutputContextImpl<K, V, K, V> 
 
     @Override
     public Iterable<V> getValues() {
-        return iterable;
+        return () -> iterator;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.rondo.mapreduce.shuffle;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.codec.EncodedOrder;
 import io.rondo.plan.shuffle.RawKey;
@@ -25,8 +24,8 @@ public final class HadoopShuffle {
     }
 
     /** For the task's thread. */
-    public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out, TaskContext context) {
-        return new MapCollector<>(this::configure, new Sender(out), context);
+    public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out) {
+        return new MapCollector<>(this::configure, new Sender(out));
     }
 
     /** The result is a {@link JobConfigurable}, which needs the task's configuration before it is read. */

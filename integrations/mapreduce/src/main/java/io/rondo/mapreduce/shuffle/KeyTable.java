@@ -221,7 +221,12 @@ final class KeyTable<K, V> implements KeySort.Keys {
             for (int run = firstRun(entry); run != NO_RUN; run = nextRun(run)) {
                 for (int left = repeats(run); left > 0; left--) {
                     sender.send(
-                            partition(entry), bytes(), offset(entry), length(entry), valueOffset(run), valueLength(run));
+                            partition(entry),
+                            bytes(),
+                            offset(entry),
+                            length(entry),
+                            valueOffset(run),
+                            valueLength(run));
                 }
             }
         }

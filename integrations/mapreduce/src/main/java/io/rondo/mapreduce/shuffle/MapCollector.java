@@ -1,6 +1,5 @@
 package io.rondo.mapreduce.shuffle;
 
-import io.rondo.api.TaskContext;
 import java.io.IOException;
 import java.util.function.Function;
 import org.apache.hadoop.mapred.Counters;
@@ -14,17 +13,12 @@ import org.apache.hadoop.mapreduce.TaskCounter;
  * The task's own has a lane to itself, so that it needs no lock.
  */
 final class MapCollector<K, V> implements MapOutputCollector<K, V> {
-    /** Hadoop's reporter costs a memory fence, so beyond the first records it is told only of one in so many. */
-    private static final int REPORTED = 256;
-
     private final Function<JobConf, KeyForm> forms;
     private final Sender sender;
-    private final TaskContext context;
     private final Thread thread = Thread.currentThread();
     private Class<?> keyClass;
     private Class<?> valueClass;
     private int partitions;
-    private Reporter reporter;
     private Counters.Counter outputRecords;
     private Counters.Counter outputBytes;
     private Lane<K, V> own;
@@ -33,10 +27,9 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
     private long otherRecords;
 
     /** @param forms finds the form of the keys from the task's configuration */
-    MapCollector(Function<JobConf, KeyForm> forms, Sender sender, TaskContext context) {
+    MapCollector(Function<JobConf, KeyForm> forms, Sender sender) {
         this.forms = forms;
         this.sender = sender;
-        this.context = context;
     }
 
     @Override
@@ -46,7 +39,7 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
         keyClass = job.getMapOutputKeyClass();
         valueClass = job.getMapOutputValueClass();
         partitions = job.getNumReduceTasks();
-        reporter = task.getReporter();
+        Reporter reporter = task.getReporter();
         outputRecords = reporter.getCounter(TaskCounter.MAP_OUTPUT_RECORDS);
         outputBytes = reporter.getCounter(TaskCounter.MAP_OUTPUT_BYTES);
         JobCombiner<K, V> combiner = JobCombiner.isConfigured(job) ? new JobCombiner<>(task, form) : null;
@@ -65,10 +58,10 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
         if (key.getClass() != keyClass || value.getClass() != valueClass || partition < 0 || partition >= partitions) {
             throw refusal(key, value, partition);
         }
-        context.progress();
         if (Thread.currentThread() == thread) {
             own.add(key, value, partition);
-            counted(++ownRecords);
+            ownRecords++;
+            count();
         } else {
             collectElsewhere(key, value, partition);
         }
@@ -76,7 +69,8 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
 
     private synchronized void collectElsewhere(K key, V value, int partition) throws IOException, InterruptedException {
         others.add(key, value, partition);
-        counted(++otherRecords);
+        otherRecords++;
+        count();
     }
 
     /** In Hadoop's words, which people know and search for. */
@@ -92,13 +86,6 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
     private static IOException mismatch(String what, Class<?> expected, Object received) {
         return new IOException("Type mismatch in " + what + " from map: expected " + expected.getName() + ", received "
                 + received.getClass().getName());
-    }
-
-    private void counted(long records) {
-        count();
-        if (records < REPORTED || records % REPORTED == 0) {
-            reporter.progress();
-        }
     }
 
     /** While several threads collect, the sums may lag. */

@@ -5,6 +5,7 @@ import org.apache.hadoop.io.DataInputBuffer;
 import org.apache.hadoop.io.RawComparator;
 import org.apache.hadoop.mapred.Counters;
 import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapred.JobConfigurable;
 import org.apache.hadoop.mapred.OutputCollector;
 import org.apache.hadoop.mapred.RawKeyValueIterator;
 import org.apache.hadoop.mapred.Task;
@@ -41,6 +42,9 @@ final class ReduceLoop {
         this.conf = attempt.conf;
         this.reporter = attempt.reporter;
         this.context = new TaskAttemptContextImpl(conf, attempt.id, reporter);
+        if (records instanceof JobConfigurable shuffle) {
+            shuffle.configure(conf);
+        }
         this.records = new Watched(records);
         this.grouping = conf.getOutputValueGroupingComparator();
         this.keyClass = (Class<Object>) conf.getMapOutputKeyClass();

@@ -17,5 +17,8 @@ public enum JobFeature {
 
     /** The job replaces an output that it reads, so its tasks check that no other job has written to that. */
     @Since(4)
-    REPLACED_INPUTS
+    REPLACED_INPUTS,
+    /** The job is one of Hadoop's, whose program and raw shuffle an earlier worker lacks. */
+    @Since(4)
+    HADOOP_JOBS
 }

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** Finds the features that a planned job uses. */
 final class JobFeatures {
+    private static final String HADOOP_PACKAGES = "io.rondo.mapreduce.";
+
     private JobFeatures() {}
 
     static List<JobFeature> of(PlannedJob job) {
@@ -23,6 +25,9 @@ final class JobFeatures {
             case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
+            case HADOOP_JOBS ->
+                job.plan().inputs().stream()
+                        .anyMatch(input -> input.origin().getClass().getName().startsWith(HADOOP_PACKAGES));
         };
     }
 

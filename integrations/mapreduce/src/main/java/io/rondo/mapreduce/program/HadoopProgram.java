@@ -1,0 +1,85 @@
+package io.rondo.mapreduce.program;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.mapreduce.commit.HadoopOutput;
+import io.rondo.mapreduce.job.JobNames;
+import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.mapreduce.shuffle.HadoopShuffle;
+import io.rondo.mapreduce.task.HadoopTask;
+import io.rondo.plan.RawSteps;
+import io.rondo.plan.shuffle.RawKey;
+import io.rondo.plan.shuffle.RawPartition;
+import org.apache.hadoop.mapred.JobConf;
+
+/**
+ * Runs a staged Hadoop job, with one task for each of its splits and reducers. Its arguments are {@link
+ * StagedJob#arguments}.
+ */
+public final class HadoopProgram implements Program {
+    @Override
+    public void define(Plan plan, Args args) {
+        StagedJob job = StagedJob.of(args);
+        JobConf conf = job.conf();
+        HadoopOutput output = new HadoopOutput(job);
+        plan.name(JobNames.of(job.id(), conf.getJobName()));
+        plan.speculation(output.allowsSpeculation() && wantsSpeculation(conf));
+        Dataset<Void, Integer> splits = plan.read(new StagedSplits(job));
+        int reducers = conf.getNumReduceTasks();
+        RawSteps.writeByName(
+                reducers == 0 ? mapped(job, splits) : reduced(job, splits, reducers), HadoopOutput.NAME, output);
+    }
+
+    /** Rondo has one switch for the whole job, so either of Hadoop's two turns it off. */
+    private static boolean wantsSpeculation(JobConf conf) {
+        return conf.getMapSpeculativeExecution()
+                && (conf.getNumReduceTasks() == 0 || conf.getReduceSpeculativeExecution());
+    }
+
+    private static Dataset<Void, Void> mapped(StagedJob job, Dataset<Void, Integer> splits) {
+        return splits.map(
+                new WholeTask<Void, Integer, Void, Void>((index, task, out) -> HadoopTask.map(job, index, task, null)),
+                Void.class,
+                Void.class);
+    }
+
+    private static Dataset<Void, Void> reduced(StagedJob job, Dataset<Void, Integer> splits, int reducers) {
+        HadoopShuffle shuffle = new HadoopShuffle();
+        Mapper<Void, Integer, RawKey, ByteView> map =
+                new WholeTask<>((index, task, out) -> HadoopTask.map(job, index, task, shuffle.collector(out)));
+        Mapper<Integer, RawPartition, Void, Void> reduce =
+                new WholeTask<>((partition, task, out) -> HadoopTask.reduce(job, task, shuffle.records(partition)));
+        return RawSteps.shuffle(splits.map(map, RawKey.class, ByteView.class), shuffle.keys(), reducers)
+                .map(reduce, Void.class, Void.class);
+    }
+
+    private interface Work<I, K, V> {
+        void run(I input, TaskContext task, Emitter<K, V> out) throws Exception;
+    }
+
+    /** Does all the work of a task for its only record. */
+    private static final class WholeTask<N, I, K, V> implements Mapper<N, I, K, V> {
+        private final Work<I, K, V> work;
+        private TaskContext task;
+
+        WholeTask(Work<I, K, V> work) {
+            this.work = work;
+        }
+
+        @Override
+        public void setup(TaskContext context) {
+            task = context;
+        }
+
+        @Override
+        public void map(N unused, I input, Emitter<K, V> out) throws Exception {
+            work.run(input, task, out);
+        }
+    }
+}
