@@ -38,12 +38,17 @@ public final class S3Grants implements BucketGrants {
         return remembering(scheme, bucket -> new S3aSettings(hadoop, bucket).over(AwsConfiguration.ofThisProcess()));
     }
 
-    private static BucketStorage remembering(String scheme, Access.Source access) {
+    static BucketStorage remembering(String scheme, Access.Source access) {
         Map<String, Access> byBucket = new ConcurrentHashMap<>();
         return new S3Storage(bucket -> byBucket.computeIfAbsent(bucket, access::to)) {
             @Override
             public String scheme() {
                 return scheme;
+            }
+
+            @Override
+            public BucketStorage withS3aSettings(UnaryOperator<String> hadoop) {
+                return this;
             }
         };
     }

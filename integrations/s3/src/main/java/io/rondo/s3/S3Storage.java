@@ -5,6 +5,8 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.plan.storage.BucketStorage.Upload;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Buckets of S3 and of servers like it, scheme {@code s3}. A directory is a prefix of keys.
@@ -36,6 +39,11 @@ public class S3Storage implements BucketStorage {
     @Override
     public String scheme() {
         return "s3";
+    }
+
+    @Override
+    public BucketStorage withS3aSettings(UnaryOperator<String> hadoop) {
+        return S3Grants.remembering(scheme(), bucket -> new S3aSettings(hadoop, bucket).over(access.to(bucket)));
     }
 
     @Override

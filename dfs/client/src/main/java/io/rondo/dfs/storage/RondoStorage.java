@@ -26,6 +26,10 @@ public final class RondoStorage implements WritableStorage {
         this.store = store;
     }
 
+    public FileStore store() {
+        return store;
+    }
+
     @Override
     public String scheme() {
         return "rondo";

@@ -30,12 +30,12 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.util.Progressable;
 
 /**
- * A bucket for the commands of {@link BucketCommands}, and for nothing else.
+ * A bucket for the commands of {@link BucketCommands}.
  *
  * <p>The shell copies to {@code NAME._COPYING_} and renames that. Here it is a pending upload to {@code NAME}, which the
  * rename completes, so that a copy that fails leaves no part of a file.
  */
-final class BucketFileSystem extends FileSystem {
+class BucketFileSystem extends FileSystem {
     private static final String COPYING = "._COPYING_";
     private static final Set<String> NO_NAMES = Set.of("", ".", "..");
 
@@ -51,7 +51,24 @@ final class BucketFileSystem extends FileSystem {
     public void initialize(URI name, Configuration conf) throws IOException {
         super.initialize(name, conf);
         root = URI.create(name.getScheme() + "://" + name.getRawAuthority());
-        storage = (BucketStorage) worded(() -> Storages.withoutStore().of(root.toString()));
+        setConf(conf);
+        storage = worded(() -> connect(root.toString(), conf));
+    }
+
+    BucketStorage connect(String root, Configuration conf) {
+        return (BucketStorage) Storages.withoutStore().of(root);
+    }
+
+    BucketStorage storage() {
+        return storage;
+    }
+
+    long blockSize() {
+        return 0;
+    }
+
+    boolean isCopying(Path path) {
+        return copies.containsKey(uri(path));
     }
 
     /** The shell prints the message of an IOException, and the stack of any other. */
@@ -67,14 +84,14 @@ final class BucketFileSystem extends FileSystem {
         void run() throws IOException;
     }
 
-    private static void perform(Action action) throws IOException {
+    static void perform(Action action) throws IOException {
         worded(() -> {
             action.run();
             return null;
         });
     }
 
-    private String uri(Path path) {
+    String uri(Path path) {
         return root + makeQualified(path).toUri().getPath();
     }
 
@@ -109,7 +126,7 @@ final class BucketFileSystem extends FileSystem {
     }
 
     private FileStatus status(Entry entry, Path path) {
-        return new FileStatus(entry.length(), entry.directory(), 1, 0, entry.modifiedMillis(), path);
+        return new FileStatus(entry.length(), entry.directory(), 1, blockSize(), entry.modifiedMillis(), path);
     }
 
     @Override
@@ -253,7 +270,7 @@ final class BucketFileSystem extends FileSystem {
     }
 
     @Override
-    public boolean mkdirs(Path path, FsPermission permission) {
+    public boolean mkdirs(Path path, FsPermission permission) throws IOException {
         for (Path at = makeQualified(path); !at.isRoot(); at = at.getParent()) {
             madeDirectories.add(uri(at));
         }

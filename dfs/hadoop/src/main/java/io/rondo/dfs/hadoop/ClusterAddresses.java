@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.config.SettingKey;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
@@ -45,6 +46,12 @@ final class ClusterAddresses {
                 .filter(known -> addresses(known).containsAll(addresses(authority)))
                 .max(Comparator.comparingInt(known -> addresses(known).size()))
                 .orElse(authority);
+    }
+
+    /** Whether a URI with this authority, which may be null, is in the cluster that the configuration names. */
+    static boolean isConfigured(String authority, Configuration conf) {
+        return authority == null
+                || addresses(conf.get(SettingKey.CLUSTER.key(), "")).containsAll(addresses(authority));
     }
 
     private static List<String> addresses(String list) {

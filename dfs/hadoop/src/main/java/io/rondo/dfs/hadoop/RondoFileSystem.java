@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.BlockLocation;
@@ -61,7 +62,9 @@ public class RondoFileSystem extends ManagedFileSystem {
     private Path home;
     private Path workingDirectory;
     private Settings settings;
+    /** Null if this is the store of a {@linkplain JobFileSystems job}. */
     private SharedConnection.Share share;
+
     private volatile boolean closed;
 
     @Override
@@ -76,6 +79,17 @@ public class RondoFileSystem extends ManagedFileSystem {
         DefaultResources.allowSeveralAddresses(conf);
         String authority = ClusterAddresses.first(name).getAuthority();
         uri = URI.create(SCHEME + "://" + (authority == null ? "/" : authority));
+        if (ClusterAddresses.isConfigured(name.getAuthority(), conf)
+                && JobFileSystems.store().isPresent()) {
+            settings = Settings.of(Map.of());
+        } else {
+            connect(name, conf);
+        }
+        home = new Path("/user/" + store().user());
+        workingDirectory = getHomeDirectory();
+    }
+
+    private void connect(URI name, Configuration conf) throws IOException {
         UserGroupInformation user = UserGroupInformation.getCurrentUser();
 
         StoreConnections.Connected connected = StoreConnections.open(
@@ -85,8 +99,6 @@ public class RondoFileSystem extends ManagedFileSystem {
                 this);
         settings = connected.settings();
         share = connected.share();
-        home = new Path("/user/" + share.store().user());
-        workingDirectory = getHomeDirectory();
     }
 
     @Override
@@ -94,7 +106,9 @@ public class RondoFileSystem extends ManagedFileSystem {
         if (closed) {
             throw new IOException("Filesystem closed"); // HDFS's words, which programs look for
         }
-        return share.store();
+        return share != null
+                ? share.store()
+                : JobFileSystems.store().orElseThrow(() -> new IOException("The store of " + uri + " has ended."));
     }
 
     @Override

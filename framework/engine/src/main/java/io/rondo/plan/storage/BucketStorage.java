@@ -4,6 +4,7 @@ import io.rondo.api.io.OutputFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A {@link Storage} of objects, which has no rename. It can hold outputs by two other means: writes with a condition,
@@ -26,6 +27,15 @@ public interface BucketStorage extends Storage {
 
         /** The ETags of the parts in their order, once it is closed. An empty file has one part. */
         List<String> parts();
+    }
+
+    /**
+     * This storage with the endpoint and keys that the settings of Hadoop's S3A name, unless it is limited to grants.
+     *
+     * @param hadoop gives a setting's value, or null
+     */
+    default BucketStorage withS3aSettings(UnaryOperator<String> hadoop) {
+        return this;
     }
 
     /** The URI of a relative path, which is not escaped, within a directory. */

@@ -1,5 +1,6 @@
 package io.rondo.plan.storage;
 
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -22,6 +23,11 @@ public final class JobStorages {
         Function<String, Storage> before = CURRENT.get();
         CURRENT.set(storages);
         return before == null ? CURRENT::remove : () -> CURRENT.set(before);
+    }
+
+    /** Like {@link #current}; empty if this thread works for no job. */
+    public static Optional<Function<String, Storage>> find() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     /** Finds the storage of a URI. It may be kept, and handed to other threads. */

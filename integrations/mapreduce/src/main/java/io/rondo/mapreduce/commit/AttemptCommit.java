@@ -17,6 +17,7 @@ public final class AttemptCommit {
     private final StagedJob job;
     private final JobConf conf;
     private final TaskAttemptID id;
+    private final Runnable progress;
     private CommitPlan plan;
     private Notes notes;
     /** Null unless the job is hidden. */
@@ -24,7 +25,8 @@ public final class AttemptCommit {
     /** Null until the attempt has finished. */
     private String receipt;
 
-    AttemptCommit(StagedJob job, JobConf conf, TaskAttemptID id) {
+    AttemptCommit(StagedJob job, JobConf conf, TaskAttemptID id, Runnable progress) {
+        this.progress = progress;
         this.job = job;
         this.conf = conf;
         this.id = id;
@@ -37,7 +39,7 @@ public final class AttemptCommit {
      * @param context of a plan that has a {@link HadoopOutput} by the name {@link HadoopOutput#NAME}
      */
     public static AttemptCommit begin(StagedJob job, JobConf conf, TaskAttemptID id, TaskContext context) {
-        AttemptCommit commit = new AttemptCommit(job, conf, id);
+        AttemptCommit commit = new AttemptCommit(job, conf, id, context::progress);
         context.output(HadoopOutput.NAME).emit(id.toString(), commit);
         return commit;
     }
@@ -74,7 +76,7 @@ public final class AttemptCommit {
 
     /** Hands the attempt's files over. They become part of the output if the master chooses this attempt. */
     public void finish() throws IOException {
-        receipt = files == null ? "" : files.handOver();
+        receipt = files == null ? "" : files.handOver(progress);
     }
 
     String receipt() {
@@ -82,15 +84,14 @@ public final class AttemptCommit {
     }
 
     void close() throws IOException {
-        try {
-            if (receipt == null && notes != null && !plan.isolatesAttempts() && (files != null || !plan.isHidden())) {
-                Committers.ofAttempt(conf, id).abortTask(Committers.context(conf, id));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            if (files != null) {
+        if (files != null) {
+            boolean interrupted = Thread.interrupted(); // a killed attempt has to clean up too
+            try {
                 files.close();
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }

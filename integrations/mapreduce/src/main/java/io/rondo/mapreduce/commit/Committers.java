@@ -41,18 +41,8 @@ final class Committers {
 
     /** The one for the steps of the whole job. */
     static OutputCommitter ofJob(JobConf conf, JobID job) throws IOException, InterruptedException {
-        return of(context(conf, new TaskAttemptID(new TaskID(job, TaskType.MAP, 0), 0)), usesNewApi(conf));
-    }
-
-    static OutputCommitter ofAttempt(JobConf conf, TaskAttemptID attempt) throws IOException, InterruptedException {
-        boolean map = attempt.getTaskType() == TaskType.MAP;
-        return of(context(conf, attempt), map ? conf.getUseNewMapper() : conf.getUseNewReducer());
-    }
-
-    private static OutputCommitter of(TaskAttemptContext context, boolean newApi)
-            throws IOException, InterruptedException {
-        JobConf conf = (JobConf) context.getConfiguration();
-        return newApi ? newFormat(conf).getOutputCommitter(context) : conf.getOutputCommitter();
+        TaskAttemptContext context = context(conf, new TaskAttemptID(new TaskID(job, TaskType.MAP, 0), 0));
+        return usesNewApi(conf) ? newFormat(conf).getOutputCommitter(context) : conf.getOutputCommitter();
     }
 
     private static OutputFormat<?, ?> newFormat(JobConf conf) {

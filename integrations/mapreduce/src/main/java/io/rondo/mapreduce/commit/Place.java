@@ -19,7 +19,9 @@ import org.apache.hadoop.mapreduce.TaskAttemptID;
 interface Place {
     /** @param job as {@link Attempt#job} */
     static Place of(Path destination, String job, Configuration conf) throws IOException {
-        return new SiblingDirectory(destination, job, conf);
+        return CommitPlan.isInBucket(destination)
+                ? new PendingUploads(destination, job, conf)
+                : new SiblingDirectory(destination, job, conf);
     }
 
     /** Throws an {@link IllegalPlan} if another job has the directory. */
@@ -49,7 +51,7 @@ interface Place {
         void written() throws IOException;
 
         /** Called after {@code commitTask}. Returns the receipt, which is empty if there is nothing to hand over. */
-        String handOver() throws IOException;
+        String handOver(Runnable progress) throws IOException;
 
         /** Removes what the job's cleaning cannot find, or has missed. */
         void close() throws IOException;

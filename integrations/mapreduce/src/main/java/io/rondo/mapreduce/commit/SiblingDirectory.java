@@ -116,7 +116,7 @@ final class SiblingDirectory implements Place {
             }
 
             @Override
-            public String handOver() throws IOException {
+            public String handOver(Runnable progress) throws IOException {
                 String receipt = number + "/" + attempt.getTaskID();
                 return plan.isolatesAttempts() && files.exists(new Path(temporary, receipt)) ? receipt : "";
             }

@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.job;
 
 import io.rondo.api.Args;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -48,6 +49,7 @@ public record StagedJob(Path directory, JobID id) {
 
     /** A copy of the job's configuration, which loads classes with this thread's context class loader. */
     public JobConf conf() {
+        JobFileSystems.useThoseOfThread();
         JobConf conf = new JobConf(parsed());
         conf.setClassLoader(Thread.currentThread().getContextClassLoader());
         return conf;
@@ -77,6 +79,7 @@ public record StagedJob(Path directory, JobID id) {
         try (InputStream in = directory.getFileSystem(defaults()).open(confFile())) {
             conf.addResource(in, "job.xml");
             conf.size(); // reads the stream
+            JobFileSystems.adapt(conf);
             return conf;
         } catch (IOException e) {
             throw unreadable(e);

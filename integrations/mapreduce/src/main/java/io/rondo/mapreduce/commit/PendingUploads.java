@@ -1,0 +1,317 @@
+package io.rondo.mapreduce.commit;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.wire.Wire;
+import io.rondo.dfs.hadoop.JobFileSystems;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.plan.storage.BucketStorage.Upload;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileUtil;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.JobID;
+import org.apache.hadoop.mapreduce.MRConfig;
+import org.apache.hadoop.mapreduce.TaskAttemptID;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputCommitter;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+
+/**
+ * An output in a bucket, which has no rename. An attempt writes to its own disk, and then uploads its files to their final
+ * keys without completing them.
+ *
+ * <pre>
+ * NAME/part-r-00000             pending until the decision
+ * NAME/_SUCCESS                 written when all uploads are completed
+ * NAME/_rondo/reserved          names the job that may write NAME, as for any job of Rondo
+ * NAME/_rondo/JOB/holder        its copy, which a late deletion by another job cannot hit
+ * NAME/_rondo/JOB/keys-ATTEMPT  written before the attempt's uploads, so that cleaning knows them from those of others
+ * NAME/_rondo/JOB/files-ATTEMPT its uploads
+ * NAME/_rondo/JOB/plan-RANDOM   those of the chosen attempts
+ * </pre>
+ */
+final class PendingUploads implements Place {
+    private static final int REQUESTS_AT_ONCE = 32;
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final String HOLDER = "holder";
+    private static final String KEYS = "keys-";
+
+    private final BucketStorage bucket;
+    private final Path destination;
+    private final String job;
+    private final String inside;
+    private final String hidden;
+
+    private record PendingObject(String uri, long length, String upload, List<String> parts) {
+        Upload id() {
+            return new Upload(uri, upload);
+        }
+    }
+
+    private record Manifest(List<PendingObject> objects, boolean marksSuccess) {}
+
+    private record Keys(List<String> uris) {}
+
+    PendingUploads(Path destination, String job, Configuration conf) {
+        URI uri = destination.toUri();
+        String directory = uri.getScheme() + "://" + uri.getAuthority() + uri.getPath();
+        this.bucket = JobFileSystems.bucket(directory, conf);
+        this.destination = destination;
+        this.job = job;
+        this.inside = BucketLayout.prefix(bucket, directory);
+        this.hidden = inside + BucketLayout.HIDDEN + "/" + job + "/";
+    }
+
+    private Optional<byte[]> read(String uri) throws IOException {
+        return bucket.get(uri).map(BucketStorage.Content::bytes);
+    }
+
+    @Override
+    public void claim(JobID id) throws IOException {
+        String reservation = inside + BucketLayout.RESERVATION;
+        byte[] claim = Place.claimOf(job, id);
+        if (read(reservation).isEmpty()) { // first, since a server that ignores conditions would replace it
+            bucket.putIfAbsent(reservation, claim);
+        }
+        requireOurs(read(reservation));
+        bucket.put(hidden + HOLDER, claim); // before the listing, so that of two jobs at least one sees the other
+        for (Storage.Entry object : bucket.listTree(inside + BucketLayout.HIDDEN)) {
+            Optional<byte[]> holder = object.uri().endsWith("/" + HOLDER) ? read(object.uri()) : Optional.empty();
+            if (holder.isPresent()) {
+                requireOurs(holder);
+            }
+        }
+    }
+
+    private void requireOurs(Optional<byte[]> claim) {
+        if (!Place.isClaimOf(job, claim)) {
+            throw Place.taken(destination, claim, inside + BucketLayout.HIDDEN);
+        }
+    }
+
+    private boolean isHeld() throws IOException {
+        return read(hidden + HOLDER).isPresent();
+    }
+
+    private void requireHeld() throws IOException {
+        if (!isHeld()) {
+            throw new IOException("The job is over, or has lost its reservation " + hidden + HOLDER + ".");
+        }
+    }
+
+    @Override
+    public void open() {}
+
+    @Override
+    public Path work() {
+        return destination; // a committer that works here is not hidden
+    }
+
+    @Override
+    public HiddenAttempt begin(JobConf conf, TaskAttemptID attempt, CommitPlan plan) throws IOException {
+        java.nio.file.Path scratch = java.nio.file.Path.of(conf.getTrimmedStrings(MRConfig.LOCAL_DIR)[0]);
+        java.nio.file.Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "output")
+                .resolve("out");
+        conf.set(FileOutputFormat.OUTDIR, new Path(directory.toUri()).toString());
+        conf.setInt(FileOutputCommitter.FILEOUTPUTCOMMITTER_ALGORITHM_VERSION, 2);
+        return new LocalFiles(directory, attempt);
+    }
+
+    private final class LocalFiles implements HiddenAttempt {
+        private final java.nio.file.Path directory;
+        private final TaskAttemptID attempt;
+        private final List<Upload> begun = new ArrayList<>();
+        private boolean announced;
+
+        LocalFiles(java.nio.file.Path directory, TaskAttemptID attempt) {
+            this.directory = directory;
+            this.attempt = attempt;
+        }
+
+        @Override
+        public void written() {}
+
+        @Override
+        public String handOver(Runnable progress) throws IOException {
+            Map<String, java.nio.file.Path> files = files();
+            if (files.isEmpty()) {
+                return "";
+            }
+            announced = true;
+            bucket.put(hidden + KEYS + attempt, Wire.of(Keys.class).encode(new Keys(List.copyOf(files.keySet()))));
+            requireHeld();
+            List<PendingObject> objects = new ArrayList<>();
+            for (Map.Entry<String, java.nio.file.Path> file : files.entrySet()) {
+                objects.add(upload(file.getValue(), file.getKey(), progress));
+            }
+            bucket.put(hidden + receipt(), Wire.of(Manifest.class).encode(new Manifest(objects, false)));
+            return receipt();
+        }
+
+        private String receipt() {
+            return "files-" + attempt;
+        }
+
+        /** By their URIs in the bucket. */
+        private Map<String, java.nio.file.Path> files() throws IOException {
+            Map<String, java.nio.file.Path> files = new TreeMap<>();
+            try (Stream<java.nio.file.Path> tree = Files.walk(directory.getParent())) {
+                for (java.nio.file.Path file : tree.filter(Files::isRegularFile).toList()) {
+                    String name = file.getFileName().toString();
+                    if (!file.startsWith(directory)) {
+                        throw new IllegalPlan("A task has written " + name + " beside its output directory, which is on"
+                                + " its own disk if the output is in a bucket. Give that file a path of its own.");
+                    } else if (!file.startsWith(directory.resolve(FileOutputCommitter.PENDING_DIR_NAME))
+                            && !(name.startsWith(".") && name.endsWith(".crc"))) {
+                        files.put(inside + directory.relativize(file), file);
+                    }
+                }
+            }
+            return files;
+        }
+
+        private PendingObject upload(java.nio.file.Path file, String uri, Runnable progress) throws IOException {
+            PendingFile pending = bucket.beginUpload(uri);
+            byte[] buffer = new byte[BUFFER_BYTES];
+            long length = 0;
+            try (pending;
+                    InputStream in = Files.newInputStream(file)) {
+                for (int count; (count = in.read(buffer)) >= 0; length += count) {
+                    pending.write(buffer, 0, count);
+                    progress.run();
+                }
+            }
+            begun.add(pending.upload());
+            return new PendingObject(uri, length, pending.upload().id(), pending.parts());
+        }
+
+        @Override
+        public void close() throws IOException {
+            FileUtil.fullyDelete(directory.getParent().toFile());
+            if (announced && !isHeld()) {
+                forEach(begun, bucket::abort);
+                bucket.delete(List.of(hidden + KEYS + attempt, hidden + receipt()));
+            }
+        }
+    }
+
+    private Manifest manifest(String name) throws IOException {
+        return Wire.of(Manifest.class)
+                .decode(read(hidden + name).orElseThrow(() -> new IOException(hidden + name + " is gone.")));
+    }
+
+    @Override
+    public String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
+            throws IOException {
+        Map<String, Manifest> manifests = new ConcurrentHashMap<>();
+        forEach(written, receipt -> manifests.put(receipt, manifest(receipt)));
+        Map<String, PendingObject> byUri = new TreeMap<>(); // a later task's file replaces an earlier one's
+        written.forEach(receipt -> manifests.get(receipt).objects().forEach(object -> byUri.put(object.uri(), object)));
+        List<PendingObject> objects = List.copyOf(byUri.values());
+        forEach(objects, object -> {
+            if (!bucket.partsOf(object.id()).equals(Optional.of(object.parts()))) {
+                throw new IllegalPlan("The upload of " + object.uri() + " is lost. If the bucket has a rule that aborts"
+                        + " incomplete uploads, it must leave a job enough time. Run the job again.");
+            }
+        });
+        String receipt = "plan-" + UUID.randomUUID();
+        boolean marks = conf.getBoolean(FileOutputCommitter.SUCCESSFUL_JOB_OUTPUT_DIR_MARKER, true);
+        bucket.put(hidden + receipt, Wire.of(Manifest.class).encode(new Manifest(objects, marks)));
+        requireHeld();
+        return receipt;
+    }
+
+    @Override
+    public void publish(String prepared) throws IOException {
+        Manifest plan = manifest(prepared);
+        forEach(plan.objects(), object -> {
+            if (!bucket.complete(object.id(), object.parts())
+                    && bucket.stat(object.uri())
+                            .filter(present -> present.length() == object.length())
+                            .isEmpty()) {
+                throw new IOException(object.uri() + " is lost: its upload was aborted, or the object deleted.");
+            }
+        });
+        if (plan.marksSuccess() && isHeld()) { // a late call must not mark what is there now
+            bucket.put(inside + BucketLayout.SUCCESS, new byte[0]);
+        }
+    }
+
+    @Override
+    public void clean() throws IOException {
+        bucket.delete(List.of(hidden + HOLDER)); // from now on attempts abort their own uploads
+        List<String> own =
+                bucket.listTree(hidden).stream().map(Storage.Entry::uri).toList();
+        Set<String> uris = ConcurrentHashMap.newKeySet();
+        forEach(
+                own.stream().filter(uri -> uri.startsWith(hidden + KEYS)).toList(),
+                uri -> read(uri)
+                        .ifPresent(keys ->
+                                uris.addAll(Wire.of(Keys.class).decode(keys).uris())));
+        List<Upload> uploads = uris.isEmpty() ? List.of() : bucket.uploadsIn(inside);
+        // Asked after the listing: the next job's uploads have the same keys, but begin after the release.
+        boolean reserved = Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION));
+        if (reserved) {
+            forEach(
+                    uploads.stream()
+                            .filter(upload -> uris.contains(upload.uri()))
+                            .toList(),
+                    bucket::abort);
+        }
+        bucket.delete(own);
+        if (reserved && Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION))) {
+            bucket.delete(List.of(inside + BucketLayout.RESERVATION));
+        }
+    }
+
+    private interface Request<T> {
+        void send(T subject) throws IOException;
+    }
+
+    private static <T> void forEach(List<T> subjects, Request<T> request) throws IOException {
+        ExecutorService threads = Executors.newFixedThreadPool(REQUESTS_AT_ONCE, new DaemonThreads("bucket-commit"));
+        try {
+            List<Future<?>> answers = new ArrayList<>();
+            for (T subject : subjects) {
+                answers.add(threads.submit(() -> {
+                    request.send(subject);
+                    return null;
+                }));
+            }
+            for (Future<?> answer : answers) {
+                answer.get();
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for a bucket");
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}
