@@ -79,8 +79,8 @@ public final class GrpcNetwork implements RpcNetwork {
     /** How long a channel without calls is kept. */
     private static final Duration MAX_UNUSED = Duration.ofHours(1);
 
-    /** How long {@link #close} waits for connections to end. */
-    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    /** How long closing waits for connections to end. Cancelling many calls on a busy machine takes seconds. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * For a caller that waits. The event loop only collects the reply's bytes, so that the caller is woken once, and

@@ -46,6 +46,9 @@ final class GrpcServer implements RpcServer {
     private static final int MAX_METADATA = 4 << 10;
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int MAX_CALLS_PER_CONNECTION = 1_000;
+
+    /** A peer that has stopped never answers the farewell. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<InetSocketAddress> REMOTE = Context.key("remote");
     private static final Context.Key<FeatureLevels> LEVELS = Context.key("levels");
@@ -122,7 +125,7 @@ final class GrpcServer implements RpcServer {
         limits.close();
         server.shutdownNow();
         try {
-            server.awaitTermination(GrpcNetwork.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            server.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

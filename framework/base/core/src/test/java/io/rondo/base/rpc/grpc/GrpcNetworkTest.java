@@ -209,7 +209,9 @@ class GrpcNetworkTest extends RpcContract {
         Handler listener = new Handler() {
             @Override
             public void publish(LogRecord record) {
-                if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
+                // A server warns of each call that crosses its farewell. No process shows gRPC's warnings by default.
+                boolean crossed = record.getLevel().equals(Level.WARNING) && record.getMessage().equals("Stream Error");
+                if (record.getLevel().intValue() >= Level.WARNING.intValue() && !crossed) {
                     logged.add(record);
                 }
             }
