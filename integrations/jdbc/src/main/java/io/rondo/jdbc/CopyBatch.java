@@ -10,20 +10,33 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Rows in the text format of PostgreSQL's COPY. */
+/**
+ * Rows for PostgreSQL's COPY. They are in the {@linkplain BinaryCopy binary format} up to the first row that needs text,
+ * and in the text format from there on, so their order is kept.
+ */
 final class CopyBatch implements Batch {
     private static final int FULL_BYTES = 2 << 20;
-    private static final int FIRST_BYTES = 1 << 12;
+    static final int FIRST_BYTES = 1 << 12;
 
     private final String statement;
+    private final BinaryCopy binary;
     private final ByteOutput text = new ByteOutput(FIRST_BYTES);
 
-    CopyBatch(String staging, List<String> columns) {
-        this.statement = "COPY " + staging + " (rondo_attempt, " + String.join(", ", columns) + ") FROM STDIN";
+    CopyBatch(String staging, List<StagingTable.Column> columns) {
+        this.statement = "COPY " + staging + " (rondo_attempt, " + String.join(", ", StagingTable.names(columns))
+                + ") FROM STDIN";
+        this.binary =
+                new BinaryCopy(columns.stream().map(StagingTable.Column::type).toList());
     }
 
     @Override
     public void add(long attempt, Object[] values) {
+        if (text.position > 0 || !binary.add(attempt, values)) {
+            addText(attempt, values);
+        }
+    }
+
+    private void addText(long attempt, Object[] values) {
         ValueText.writeLong(attempt, text);
         for (Object value : values) {
             text.writeByte('\t');
@@ -75,18 +88,25 @@ final class CopyBatch implements Batch {
 
     @Override
     public boolean isFull() {
-        return text.position >= FULL_BYTES;
+        return binary.size() + text.position >= FULL_BYTES;
     }
 
     @Override
     public void send(Server server, int arrived) throws SQLException {
         if (arrived == 0) {
-            server.transaction(() -> copy(server));
+            server.transaction(() -> {
+                if (binary.size() > 0) {
+                    copy(server, statement + " (FORMAT binary)", binary.finished());
+                }
+                if (text.position > 0) {
+                    copy(server, statement, text);
+                }
+            });
         }
     }
 
     /** JDBC has no COPY, and the driver's classes are the job's. */
-    private void copy(Server server) throws SQLException {
+    private static void copy(Server server, String statement, ByteOutput rows) throws SQLException {
         Connection connection = server.session.connection();
         try {
             Class<?> type = Class.forName(
@@ -94,7 +114,7 @@ final class CopyBatch implements Batch {
             Object copier = type.getMethod("getCopyAPI").invoke(connection.unwrap(type));
             copier.getClass()
                     .getMethod("copyIn", String.class, InputStream.class)
-                    .invoke(copier, statement, new ByteArrayInputStream(text.bytes, 0, text.position));
+                    .invoke(copier, statement, new ByteArrayInputStream(rows.bytes, 0, rows.position));
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof SQLException cause
                     ? server.unlessLasting(cause)
@@ -106,6 +126,7 @@ final class CopyBatch implements Batch {
 
     @Override
     public void clear() {
+        binary.clear();
         text.position = 0;
     }
 }

@@ -132,8 +132,8 @@ final class MariaDbServer extends Server {
     }
 
     @Override
-    Batch newBatch(String staging, List<String> columns) {
-        return new InsertBatch(staging, columns);
+    Batch newBatch(String staging, List<StagingTable.Column> columns) {
+        return new InsertBatch(staging, StagingTable.names(columns));
     }
 
     @Override

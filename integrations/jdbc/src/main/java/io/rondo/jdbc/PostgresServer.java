@@ -176,7 +176,7 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    Batch newBatch(String staging, List<String> columns) {
+    Batch newBatch(String staging, List<StagingTable.Column> columns) {
         return new CopyBatch(staging, columns);
     }
 

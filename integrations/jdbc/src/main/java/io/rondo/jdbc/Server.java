@@ -168,7 +168,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Turns a value that is not null into what {@link #newBatch} takes for the column, or throws a BadValue. */
     abstract UnaryOperator<Object> encoder(SqlType column, ColumnType component) throws SQLException;
 
-    abstract Batch newBatch(String staging, List<String> columns);
+    abstract Batch newBatch(String staging, List<StagingTable.Column> columns);
 
     // The marker
 

@@ -163,8 +163,8 @@ final class SqliteServer extends Server {
     }
 
     @Override
-    Batch newBatch(String staging, List<String> columns) {
-        return new InsertBatch(staging, columns);
+    Batch newBatch(String staging, List<StagingTable.Column> columns) {
+        return new InsertBatch(staging, StagingTable.names(columns));
     }
 
     @Override

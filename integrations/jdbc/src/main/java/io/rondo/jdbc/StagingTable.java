@@ -32,6 +32,10 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
     /** The column of a record's component. */
     record Column(int field, String quoted, SqlType type) {}
 
+    static List<String> names(List<Column> columns) {
+        return columns.stream().map(Column::quoted).toList();
+    }
+
     /** The places of components that are called by their own names or by those of their columns. */
     static List<Integer> fields(RowType<?> type, List<String> names) {
         List<String> components =
@@ -58,8 +62,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         } else {
             server.requireTransactional(table);
             List<Column> columns = match(server, server.columns(table));
-            server.createStaging(
-                    name, table, columns.stream().map(Column::quoted).toList());
+            server.createStaging(name, table, names(columns));
             load(server, List.of()).explain();
         }
     }

@@ -57,16 +57,13 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
 
     private static Layout layout(Server server, StagingTable staging) throws SQLException {
         List<EncodedColumn> columns = new ArrayList<>();
-        for (StagingTable.Column column : staging.columns(server)) {
+        List<StagingTable.Column> staged = staging.columns(server);
+        for (StagingTable.Column column : staged) {
             RowType.Field field = staging.type().fields().get(column.field());
             columns.add(
                     new EncodedColumn(column.field(), column.quoted(), server.encoder(column.type(), field.type())));
         }
-        return new Layout(
-                columns,
-                server.newBatch(
-                        staging.name(),
-                        columns.stream().map(EncodedColumn::quoted).toList()));
+        return new Layout(columns, server.newBatch(staging.name(), staged));
     }
 
     @Override

@@ -25,9 +25,12 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -487,6 +490,65 @@ class WritingTest {
         } finally {
             TimeZone.setDefault(before);
         }
+    }
+
+    record Plain(
+            long id,
+            Short small,
+            Integer whole,
+            Float single,
+            Double wide,
+            BigDecimal free,
+            BigDecimal price,
+            Boolean flag,
+            LocalDate day,
+            Instant moment,
+            String words,
+            String document,
+            Integer other) {
+
+        /** @param digits of the decimals, at most */
+        static Plain random(long id, int digits, Random random) {
+            long unscaled = random.nextLong((long) Math.pow(10, random.nextInt(digits + 1)));
+            return new Plain(
+                    id,
+                    id % 7 == 0 ? null : (short) random.nextInt(),
+                    random.nextInt(),
+                    Float.intBitsToFloat(random.nextInt()),
+                    id == 1 ? -0.0 : Double.longBitsToDouble(random.nextLong()),
+                    BigDecimal.valueOf(random.nextBoolean() ? unscaled : -unscaled, random.nextInt(digits + 1)),
+                    BigDecimal.valueOf(random.nextInt(-999_999, 999_999), random.nextInt(3)),
+                    random.nextBoolean(),
+                    LocalDate.ofEpochDay(random.nextInt(-700_000, 2_900_000)),
+                    Instant.ofEpochSecond(
+                            random.nextLong(-60_000_000_000L, 250_000_000_000L), random.nextInt(1_000_000) * 1_000L),
+                    "\t\\N\n\u00e9\ud83d\ude00".repeat(random.nextInt(3)),
+                    "{\"n\": " + random.nextInt() + "}",
+                    null);
+        }
+    }
+
+    /** A column of the type inet makes all rows text, and so does a long decimal with the rest of its batch. */
+    @Test
+    void rowsInPostgresBinaryFormatEqualThoseInText() throws Exception {
+        schema = databases.newSchema(Kind.POSTGRES);
+        String columns = "arrival serial, id bigint, small smallint, whole int, single real, wide float8, free numeric,"
+                + " price numeric(8, 2), flag boolean, day date, moment timestamptz, words varchar(20), document jsonb";
+        schema.sql("CREATE TABLE by_bytes (" + columns + ", other int); CREATE TABLE by_text (" + columns
+                + ", other inet)");
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
+        Random random = new Random(seed);
+        List<Plain> rows = LongStream.range(0, 3000)
+                .mapToObj(id -> Plain.random(id, id < 2500 ? 15 : 18, random))
+                .toList();
+
+        write("by_bytes", Plain.class, APPEND, rows);
+        write("by_text", Plain.class, APPEND, rows);
+
+        assertEquals(
+                List.of("3000"),
+                schema.sql("SELECT count(*) FROM by_bytes b JOIN by_text t ON b::text = t::text"),
+                "seed " + seed);
     }
 
     private <R extends Record> void replace(WrittenValues.Table<R> table) throws Exception {

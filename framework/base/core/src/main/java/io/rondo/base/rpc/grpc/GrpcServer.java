@@ -49,6 +49,7 @@ final class GrpcServer implements RpcServer {
 
     /** A peer that has stopped never answers the farewell. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<InetSocketAddress> REMOTE = Context.key("remote");
     private static final Context.Key<FeatureLevels> LEVELS = Context.key("levels");

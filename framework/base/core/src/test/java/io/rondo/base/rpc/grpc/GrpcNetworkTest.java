@@ -210,7 +210,8 @@ class GrpcNetworkTest extends RpcContract {
             @Override
             public void publish(LogRecord record) {
                 // A server warns of each call that crosses its farewell. No process shows gRPC's warnings by default.
-                boolean crossed = record.getLevel().equals(Level.WARNING) && record.getMessage().equals("Stream Error");
+                boolean crossed = record.getLevel().equals(Level.WARNING)
+                        && record.getMessage().equals("Stream Error");
                 if (record.getLevel().intValue() >= Level.WARNING.intValue() && !crossed) {
                     logged.add(record);
                 }
