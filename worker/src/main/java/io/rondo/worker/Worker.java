@@ -33,6 +33,7 @@ import io.rondo.worker.commit.StepSupervisor;
 import io.rondo.worker.host.BucketFile;
 import io.rondo.worker.host.ChildJvmTaskRunner;
 import io.rondo.worker.host.InProcessTaskRunner;
+import io.rondo.worker.host.MixedTaskRunner;
 import io.rondo.worker.host.TaskProcesses;
 import io.rondo.worker.host.TaskRunner;
 import io.rondo.worker.log.AttemptLog;
@@ -127,28 +128,33 @@ public final class Worker implements AutoCloseable {
         this.migrator = new OutputMigrator(bulk, mapOutputs, settings.scratch());
         BulkServer server = closer.add(bulk.serve(settings.bulkBind(), mapOutputs));
         this.bulkAddress = server.address().toString();
-        this.runner = settings.processes().isPresent()
-                ? new ChildJvmTaskRunner(
-                        settings.processes().get(),
+        Optional<TaskRunner> inChildren = settings.processes()
+                .map(processes -> new ChildJvmTaskRunner(
+                        processes,
                         settings.id(),
                         settings.scratch(),
                         settings.memoryBytes(),
                         settings.slots(),
                         mapOutputs,
                         job -> master.call(WorkerProtocol.CERTIFY_TASKS, new WorkerProtocol.DescribeJob(job), TIMEOUT)
-                                .pem())
-                : new InProcessTaskRunner(
-                        new AttemptEnvironment(
-                                settings.id(),
-                                store,
-                                storages,
-                                master,
-                                bulk,
-                                mapOutputs,
-                                settings.scratch(),
-                                new WorkerMemory(settings.memoryBytes(), settings.slots()),
-                                MEMORY_ADVICE),
-                        settings.keepsLogs());
+                                .pem()));
+        this.runner = settings.processesOnRequest()
+                ? new MixedTaskRunner(
+                        new InProcessTaskRunner(
+                                new AttemptEnvironment(
+                                        settings.id(),
+                                        store,
+                                        storages,
+                                        master,
+                                        bulk,
+                                        mapOutputs,
+                                        settings.scratch(),
+                                        new WorkerMemory(settings.memoryBytes(), settings.slots()),
+                                        MEMORY_ADVICE),
+                                settings.keepsLogs()),
+                        inChildren,
+                        settings.keepsLogs())
+                : inChildren.orElseThrow();
         closer.add(runner);
         this.logs = closer.add(
                 new LogShipper(batch -> master.call(LogProtocol.APPEND, batch, LOG_TIMEOUT), LOG_BYTES, TIMEOUT));

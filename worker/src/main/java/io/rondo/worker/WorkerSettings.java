@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param memoryBytes for all slots together
  * @param scratch the directory for map outputs and spills
  * @param processes how to start processes for users' code; empty to run it in the worker's process
+ * @param processesOnRequest whether only the jobs that ask for a JVM for each task get processes
  * @param keepsLogs whether what tasks print in the worker's process is kept with their attempts
  */
 public record WorkerSettings(
@@ -24,6 +25,7 @@ public record WorkerSettings(
         int slots,
         long memoryBytes,
         Optional<TaskProcesses> processes,
+        boolean processesOnRequest,
         boolean keepsLogs) {
     private static final double MEMORY_SHARE = 0.4;
 
@@ -49,7 +51,7 @@ public record WorkerSettings(
 
     /** Settings of a worker that runs users' code in its own process. */
     public WorkerSettings(String id, String host, Address bulkBind, Path scratch, int slots, long memoryBytes) {
-        this(id, host, bulkBind, scratch, slots, memoryBytes, Optional.empty(), true);
+        this(id, host, bulkBind, scratch, slots, memoryBytes, Optional.empty(), true, true);
     }
 
     Optional<TaskUsers> taskUsers() {
@@ -58,17 +60,25 @@ public record WorkerSettings(
 
     /** The same settings with another scratch directory. */
     WorkerSettings in(Path directory) {
-        return new WorkerSettings(id, host, bulkBind, directory, slots, memoryBytes, processes, keepsLogs);
+        return new WorkerSettings(
+                id, host, bulkBind, directory, slots, memoryBytes, processes, processesOnRequest, keepsLogs);
     }
 
     /** The same settings, with a separate process for each job. */
     public WorkerSettings with(TaskProcesses taskProcesses) {
         return new WorkerSettings(
-                id, host, bulkBind, scratch, slots, memoryBytes, Optional.of(taskProcesses), keepsLogs);
+                id, host, bulkBind, scratch, slots, memoryBytes, Optional.of(taskProcesses), false, keepsLogs);
+    }
+
+    /** The same settings, with processes for the jobs that ask for a JVM for each task. */
+    public WorkerSettings withOnRequest(TaskProcesses taskProcesses) {
+        return new WorkerSettings(
+                id, host, bulkBind, scratch, slots, memoryBytes, Optional.of(taskProcesses), true, keepsLogs);
     }
 
     /** The same settings, with or without logs of attempts. */
     public WorkerSettings keepingLogs(boolean keeps) {
-        return new WorkerSettings(id, host, bulkBind, scratch, slots, memoryBytes, processes, keeps);
+        return new WorkerSettings(
+                id, host, bulkBind, scratch, slots, memoryBytes, processes, processesOnRequest, keeps);
     }
 }

@@ -7,6 +7,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.security.Secrets;
 import io.rondo.base.time.Clock;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
@@ -25,6 +26,7 @@ import io.rondo.worker.run.RunSites;
 import io.rondo.worker.run.RunStart;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -85,7 +87,17 @@ public final class EmbeddedEngine implements Engine {
     private MiniCluster startCluster() {
         Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
         MiniClusterSettings shape = new MiniClusterSettings(data, true, 1, 1, 1, settings);
-        return parts.add(new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), true, runs));
+        return parts.add(new MiniCluster(shape, shape.takeDirectory(), networks(data), true, runs));
+    }
+
+    /** Ports are opened only for tasks in other processes: on loopback, and with secrets. */
+    private Networks networks(Path data) {
+        if (!settings.flag(SettingKey.JVM_PER_TASK)) {
+            return Networks.inProcess();
+        }
+        Path directory = data.resolve("secrets/all");
+        Secrets.generate(directory, List.of("client", "worker", "storage", "master"));
+        return Networks.tcp("127.0.0.1", Secrets.load(directory));
     }
 
     private MiniCluster cluster() {

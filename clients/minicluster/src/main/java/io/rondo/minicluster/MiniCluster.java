@@ -48,6 +48,7 @@ import io.rondo.jobmaster.server.JobMasterSettings;
 import io.rondo.worker.Worker;
 import io.rondo.worker.WorkerSettings;
 import io.rondo.worker.commit.StepSupervisor;
+import io.rondo.worker.host.TaskProcesses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -404,15 +405,19 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     private void startWorker(int number) {
+        WorkerSettings settings = WorkerSettings.of(
+                        shape.settings(),
+                        "worker-" + number,
+                        shape.data().resolve("scratch-" + number),
+                        networks.bind(),
+                        networks.host(),
+                        shape.workers())
+                .keepingLogs(!embedded);
         Worker worker = closer.add(Worker.start(
-                WorkerSettings.of(
-                                shape.settings(),
-                                "worker-" + number,
-                                shape.data().resolve("scratch-" + number),
-                                networks.bind(),
-                                networks.host(),
-                                shape.workers())
-                        .keepingLogs(!embedded),
+                networks.secrets()
+                        .map(secrets -> settings.withOnRequest(TaskProcesses.onOwnMachine(
+                                shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets)))
+                        .orElse(settings),
                 networks.rpc(PeerRole.WORKER),
                 networks.bulk(PeerRole.WORKER),
                 masterAddresses(),

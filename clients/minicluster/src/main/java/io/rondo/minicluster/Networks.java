@@ -10,6 +10,7 @@ import io.rondo.base.security.Secrets;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.InProcessBulkNetwork;
 import io.rondo.base.transfer.TcpBulkNetwork;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The networks between the daemons of a minicluster, by role of the caller. */
@@ -18,6 +19,7 @@ public final class Networks implements AutoCloseable {
     private final Function<PeerRole, RpcNetwork> rpcs;
     private final Function<PeerRole, BulkNetwork> bulks;
     private final Address bind;
+    private Secrets secrets;
 
     Networks(Function<PeerRole, RpcNetwork> rpcs, Function<PeerRole, BulkNetwork> bulks, Address bind) {
         this.rpcs = rpcs;
@@ -37,10 +39,17 @@ public final class Networks implements AutoCloseable {
 
     /** Calls over TCP; every listener checks its callers' secrets. */
     public static Networks tcp(String bindHost, Secrets secrets) {
-        return new Networks(
+        Networks networks = new Networks(
                 role -> new GrpcNetwork(role, secrets),
                 role -> new TcpBulkNetwork(role, secrets),
                 new Address(bindHost, 0));
+        networks.secrets = secrets;
+        return networks;
+    }
+
+    /** What another process needs to call the daemons; empty if none can. */
+    Optional<Secrets> secrets() {
+        return Optional.ofNullable(secrets);
     }
 
     public RpcNetwork rpc(PeerRole role) {

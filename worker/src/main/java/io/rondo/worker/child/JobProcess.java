@@ -146,7 +146,7 @@ final class JobProcess {
 
     private synchronized JobCode code() throws IOException {
         if (code == null) {
-            code = JobCode.load(begin.submission(), store, directory.resolve("code"), new JobLoaders());
+            code = JobCode.load(begin.submission(), store, directory.resolve(".code"), new JobLoaders());
         }
         return code;
     }

@@ -7,7 +7,9 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Bundle;
+import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -16,6 +18,7 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-kill"));
     private final Map<String, ChildProcess> byJob = new ConcurrentHashMap<>();
+    /** The processes of jobs that ask for one for each task. */
+    private final Map<AttemptId, ChildProcess> byAttempt = new ConcurrentHashMap<>();
+
     private final ScheduledExecutorService renewals =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-certificates"));
     private final Optional<JobCertificates> certificates;
@@ -75,7 +82,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.outputs = outputs;
         if (certificates.isPresent()) {
             renewals.scheduleWithFixedDelay(
-                    RepeatedTask.loggingFailures(() -> byJob.forEach(this::renew)),
+                    RepeatedTask.loggingFailures(this::renewAll),
                     RENEWAL_CHECK_SECONDS,
                     RENEWAL_CHECK_SECONDS,
                     TimeUnit.SECONDS);
@@ -89,6 +96,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             begin(job);
             return runInProcess(assignment, submission, attempt, log);
         } finally {
+            Optional.ofNullable(byAttempt.remove(attempt.id())).ifPresent(ChildProcess::close);
             synchronized (this) {
                 idle.end(job);
             }
@@ -124,13 +132,25 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         return certificates.map(all -> all.of(job));
     }
 
+    private void renewAll() {
+        byJob.forEach(this::renew);
+        byAttempt.forEach((attempt, process) -> renew(attempt.job(), process));
+    }
+
+    private List<ChildProcess> ofSingleAttempts(String job) {
+        return byAttempt.entrySet().stream()
+                .filter(one -> one.getKey().job().equals(job))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     private void renew(String job, ChildProcess process) {
         try {
             bundle(job).ifPresent(process::renew);
         } catch (RondoException e) {
             LOG.debug("{} keeps its certificate until the next try: {}", job, e.getMessage());
         }
-        if (!byJob.containsKey(job)) { // it has ended meanwhile
+        if (!byJob.containsKey(job) && ofSingleAttempts(job).isEmpty()) { // it has ended meanwhile
             certificates.ifPresent(all -> all.forget(job));
         }
     }
@@ -146,37 +166,53 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             certificates.ifPresent(all -> all.forget(job));
             throw new IOException("the attempt was cancelled");
         }
+        if (needsOwnProcess(attempt.id(), submission)) {
+            ChildProcess own = start(job, submission, Optional.of(attempt.id()), bundle, log);
+            byAttempt.put(attempt.id(), own);
+            return own;
+        }
         ChildProcess known = byJob.get(job);
         if (known == null || known.gone()) {
-            Optional<TaskUser> user = Optional.empty();
-            if (processes.users().isPresent()) {
-                user = Optional.of(processes.users().get().take(scratch.resolve(job)));
-                if (known != null) {
-                    known.close(); // later this would kill the new process too
-                }
+            if (known != null && processes.users().isPresent()) {
+                known.close(); // later this would kill the new process too
             }
-            ToChild.Begin begin = new ToChild.Begin(
-                    job,
-                    submission,
-                    worker,
-                    processes.cluster().stream().map(Object::toString).toList(),
-                    bundle.isPresent() ? "" : processes.secrets().jobToken(job),
-                    (user.isPresent() ? scratch.resolve(job) : scratch)
-                            .toAbsolutePath()
-                            .toString(),
-                    memoryBytes,
-                    slots,
-                    new ToChild.Store(
-                            processes.store().replication(),
-                            processes.store().writeQuorum(),
-                            processes.store().chunkSize(),
-                            processes.store().timeout().toMillis()),
-                    bundle,
-                    processes.buckets().isPresent());
-            known = ChildProcess.start(processes, user, begin, outputs, timer, log);
+            known = start(job, submission, Optional.empty(), bundle, log);
             byJob.put(job, known);
         }
         return known;
+    }
+
+    /** The steps of a job's outputs are no tasks, and share a process. */
+    static boolean needsOwnProcess(AttemptId attempt, JobSubmission submission) {
+        return submission.jvmPerTask() && attempt.kind() != StageKind.OUTPUT;
+    }
+
+    private ChildProcess start(
+            String job, JobSubmission submission, Optional<AttemptId> alone, Optional<Bundle.Text> bundle, LogSink log)
+            throws IOException {
+        Optional<TaskUser> user = Optional.empty();
+        if (processes.users().isPresent()) {
+            user = Optional.of(processes.users().get().take(scratch.resolve(job)));
+        }
+        ToChild.Begin begin = new ToChild.Begin(
+                job,
+                submission,
+                worker,
+                processes.cluster().stream().map(Object::toString).toList(),
+                bundle.isPresent() ? "" : processes.secrets().jobToken(job),
+                (user.isPresent() ? scratch.resolve(job) : scratch)
+                        .toAbsolutePath()
+                        .toString(),
+                alone.isPresent() ? memoryBytes / slots : memoryBytes,
+                alone.isPresent() ? 1 : slots,
+                new ToChild.Store(
+                        processes.store().replication(),
+                        processes.store().writeQuorum(),
+                        processes.store().chunkSize(),
+                        processes.store().timeout().toMillis()),
+                bundle,
+                processes.buckets().isPresent());
+        return ChildProcess.start(processes, user, begin, alone, outputs, timer, log);
     }
 
     @Override
@@ -190,6 +226,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         if (process != null) {
             process.close();
         }
+        ofSingleAttempts(job).forEach(ChildProcess::close);
         if (processes.users().isPresent()) {
             processes.users().get().release(scratch.resolve(job));
         }
@@ -199,7 +236,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     public synchronized void close() {
         closed = true;
         try (Closer closer = new Closer()) {
-            byJob.keySet().forEach(job -> closer.add(() -> forget(job)));
+            Stream.concat(byJob.keySet().stream(), byAttempt.keySet().stream().map(AttemptId::job))
+                    .distinct()
+                    .forEach(job -> closer.add(() -> forget(job)));
         }
         timer.shutdownNow();
         renewals.shutdownNow();

@@ -46,6 +46,9 @@ final class ChildProcess {
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
 
     private final String job;
+    /** Whether the job may have other processes on this worker. */
+    private final boolean hasSiblings;
+
     private final long heapBytes;
     private final ProcessGroup group;
     private final Process process;
@@ -76,6 +79,7 @@ final class ChildProcess {
 
     private ChildProcess(
             String job,
+            boolean hasSiblings,
             long heapBytes,
             ProcessGroup group,
             MapOutputRegistry outputs,
@@ -83,6 +87,7 @@ final class ChildProcess {
             ScheduledExecutorService timer) {
         this.grants = grants;
         this.job = job;
+        this.hasSiblings = hasSiblings;
         this.heapBytes = heapBytes;
         this.group = group;
         this.process = group.leader();
@@ -92,18 +97,26 @@ final class ChildProcess {
         this.log = new LogTail(process.getErrorStream(), this::printedByProcess);
     }
 
-    /** @param first the log of the attempt for which the process is started */
+    /**
+     * @param alone the only attempt that the process will run, if so
+     * @param first the log of the attempt for which the process is started
+     */
     static ChildProcess start(
             TaskProcesses how,
             Optional<TaskUser> user,
             ToChild.Begin begin,
+            Optional<AttemptId> alone,
             MapOutputRegistry outputs,
             ScheduledExecutorService timer,
             LogSink first)
             throws IOException {
         Path directory = Path.of(begin.scratch(), begin.job());
         PrivateFiles.makeDirectories(directory);
-        List<String> command = new ArrayList<>(TaskProcessMain.LAUNCHER);
+        List<String> command = new ArrayList<>();
+        // Only the job's user may make a directory there.
+        alone.ifPresent(id -> command.addAll(
+                List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./.work-" + id.name())));
+        command.addAll(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + (how.heapBytes() >> 20) + "m");
         command.addAll(how.flags());
@@ -129,6 +142,7 @@ final class ChildProcess {
                 ProcessGroup.start(command, directory, user, how.buckets().isPresent());
         ChildProcess child = new ChildProcess(
                 begin.job(),
+                begin.submission().jvmPerTask(),
                 how.heapBytes(),
                 group,
                 new JobMapOutputs(begin.job(), directory, outputs),
@@ -166,7 +180,7 @@ final class ChildProcess {
             end.complete(ExitReport.cancelled(id));
         } catch (IOException e) {
             LOG.debug("the process of {} accepts no messages: {}", job, e.toString());
-            group.kill(); // it is useless without its input; settle() completes the attempt
+            kill(); // it is useless without its input; settle() completes the attempt
         }
         ExitReport known = exit;
         if (known != null) {
@@ -207,7 +221,7 @@ final class ChildProcess {
         if ((pending.containsKey(id) || hung.contains(id)) && process.isAlive()) {
             LOG.info("{} does not stop; its process is killed", id);
             stopping = true;
-            group.kill();
+            kill();
         }
     }
 
@@ -222,7 +236,7 @@ final class ChildProcess {
             if (!stopping) {
                 LOG.warn("the process of {} is killed, since its messages cannot be read: {}", job, e.toString());
             }
-            group.kill();
+            kill();
         }
         settle();
     }
@@ -322,7 +336,7 @@ final class ChildProcess {
         try {
             code = process.waitFor();
         } catch (InterruptedException e) {
-            group.kill();
+            kill();
             code = -1;
         }
         exit = new ExitReport(code, stopping, cause, heapBytes, log.tail(LOG_TIMEOUT));
@@ -331,9 +345,17 @@ final class ChildProcess {
                 .forEach(one -> one.end().complete(known.of(one.attempt().id())));
     }
 
+    private void kill() {
+        if (hasSiblings) {
+            group.killAlone();
+        } else {
+            group.kill();
+        }
+    }
+
     /** Kills the process. */
     void close() {
         stopping = true;
-        group.kill();
+        kill();
     }
 }

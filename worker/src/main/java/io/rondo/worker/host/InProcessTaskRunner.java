@@ -54,7 +54,7 @@ public final class InProcessTaskRunner implements TaskRunner {
 
     private JobCode code(String job, JobSubmission submission) throws IOException {
         return jobs.get(
-                job, () -> JobCode.load(submission, store, scratch.resolve(job).resolve("code"), loaders));
+                job, () -> JobCode.load(submission, store, scratch.resolve(job).resolve(".code"), loaders));
     }
 
     @Override

@@ -94,6 +94,19 @@ final class ProcessGroup {
         leader.destroyForcibly();
     }
 
+    /** As {@link #kill}, but spares the user's other groups. What has left this group lives until the job ends. */
+    void killAlone() {
+        if (user.isEmpty()) {
+            kill();
+        } else if (leader.isAlive()) {
+            try {
+                user.get().killGroup(leader.pid());
+            } catch (IOException e) {
+                LOG.error("The group of process {} cannot be killed: {}", leader.pid(), e.toString());
+            }
+        }
+    }
+
     /** Kills only once, since the user may have another process or job later. */
     private synchronized void killUser(TaskUser own) {
         if (!userKilled) {

@@ -37,16 +37,11 @@ public record TaskProcesses(
      * process's.
      */
     public static TaskProcesses of(Settings settings, List<Address> cluster, Secrets secrets) {
-        long heap = settings.bytes(SettingKey.TASK_HEAP);
-        if (heap == 0) {
-            heap = Runtime.getRuntime().maxMemory();
-        }
         boolean certified = secrets.certificates(PeerRole.WORKER).isPresent();
         String users = settings.text(SettingKey.TASK_USERS);
         return new TaskProcesses(
-                heap,
-                Stream.concat(JvmFlags.forHeapOf(heap >> 20).stream(), JvmFlags.ofEveryChild().stream())
-                        .toList(),
+                heap(settings),
+                flags(settings),
                 cluster,
                 new StoreSettings(
                         settings.number(SettingKey.REPLICATION),
@@ -56,6 +51,23 @@ public record TaskProcesses(
                 secrets,
                 TaskUsers.of(users, certified),
                 BucketFile.of(settings.text(SettingKey.BUCKETS), certified || !users.isEmpty()));
+    }
+
+    /** For a minicluster in one process, whose jobs have the rights of that process. */
+    public static TaskProcesses onOwnMachine(
+            Settings settings, List<Address> cluster, StoreSettings store, Secrets secrets) {
+        return new TaskProcesses(
+                heap(settings), flags(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
+    }
+
+    private static long heap(Settings settings) {
+        long heap = settings.bytes(SettingKey.TASK_HEAP);
+        return heap == 0 ? Runtime.getRuntime().maxMemory() : heap;
+    }
+
+    private static List<String> flags(Settings settings) {
+        return Stream.concat(JvmFlags.forHeapOf(heap(settings) >> 20).stream(), JvmFlags.ofEveryChild().stream())
+                .toList();
     }
 
     public TaskProcesses {

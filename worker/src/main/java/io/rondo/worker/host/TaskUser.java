@@ -122,6 +122,11 @@ record TaskUser(int id, int killer) {
         }
     }
 
+    /** Kills one group of this user's processes. */
+    void killGroup(long leader) throws IOException {
+        run(shell("kill -KILL \"-$1\" \"$1\" 2>/dev/null; exit 0", List.of(Long.toString(leader))), KILL_TIME);
+    }
+
     /** Empties the job's directory, and deletes what the next job of this user would find in the shared ones. */
     void deleteFiles(Path own) throws IOException {
         run(shell("""

@@ -123,7 +123,10 @@ final class RondoProtocol extends ReportingProtocol {
     }
 
     private static Counters counters(ClientProtocol.JobStatus job) {
-        return HadoopCounters.toHadoop(job.counters());
+        return HadoopCounters.withLaunches(
+                HadoopCounters.toHadoop(job.counters()),
+                job.maps().done() + job.maps().running(),
+                job.reduces().done() + job.reduces().running());
     }
 
     @Override

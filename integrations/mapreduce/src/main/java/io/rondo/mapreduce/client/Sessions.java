@@ -36,7 +36,8 @@ public final class Sessions {
     private static final Map<Key, Session> OPEN = new HashMap<>();
     private static volatile Launcher launcher;
 
-    private record Key(String cluster, String secrets, String user) {}
+    /** @param withPorts whether an embedded engine serves tasks in other processes */
+    private record Key(String cluster, String secrets, String user, boolean withPorts) {}
 
     /**
      * What {@code bin/submit} adds to the jobs of the main class that it runs.
@@ -99,8 +100,9 @@ public final class Sessions {
                 ? new Key(
                         settings.text(SettingKey.CLUSTER),
                         settings.text(SettingKey.SECRETS),
-                        UserGroupInformation.getCurrentUser().getShortUserName())
-                : new Key("", "", "");
+                        UserGroupInformation.getCurrentUser().getShortUserName(),
+                        false)
+                : new Key("", "", "", settings.flag(SettingKey.JVM_PER_TASK));
     }
 
     private static Session add(Key key, Engine engine) {

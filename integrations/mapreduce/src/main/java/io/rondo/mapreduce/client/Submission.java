@@ -43,6 +43,9 @@ final class Submission {
 
     private final Session session;
     private final Configuration conf;
+    /** Whether tasks run in this process, with the submitter's classes. */
+    private final boolean sharesClasses;
+
     private final JobClassPath classPath;
     private Map<String, String> hidden = Map.of();
 
@@ -51,7 +54,8 @@ final class Submission {
         Refusals.check(conf);
         this.session = session;
         this.conf = conf;
-        this.classPath = new JobClassPath(conf, session.embedded());
+        this.sharesClasses = session.embedded() && !Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK);
+        this.classPath = new JobClassPath(conf, sharesClasses);
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         conf.set(MRJobConfig.SHARED_CACHE_MODE, "disabled"); // a service of YARN
         conf.setBoolean(Job.USE_WILDCARD_FOR_LIBJARS, false);
@@ -88,7 +92,7 @@ final class Submission {
     FollowedJob submit(StagedJob job, Credentials credentials) throws IOException {
         hidden.forEach(conf::set);
         write(credentials, job);
-        SubmitterClasses.Loan loan = session.embedded() ? SubmitterClasses.lend(classPath.loader()) : null;
+        SubmitterClasses.Loan loan = sharesClasses ? SubmitterClasses.lend(classPath.loader()) : null;
         Runnable release = () -> {
             if (loan != null) {
                 loan.close();
@@ -135,6 +139,11 @@ final class Submission {
                     new LoadedProgram(program, loader), job.arguments(), List.of(), Map.of(), settings(), false);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
+            for (String key : List.of(MRJobConfig.MAP_MAX_ATTEMPTS, MRJobConfig.REDUCE_MAX_ATTEMPTS)) {
+                if (!isDefault(conf, key)) {
+                    settings.put(key, Integer.toString(conf.getInt(key, 1)));
+                }
+            }
             return session.engine()
                     .prepare(new JobRequest(
                             plain.program(),

@@ -54,18 +54,15 @@ public final class HadoopCounters {
         return counters;
     }
 
-    /** Adds what Hadoop's master counts. The arguments are numbers of attempts. */
-    public static void addLaunches(Counters counters, long maps, long reduces, long failedMaps, long failedReduces) {
-        Map.of(
-                        JobCounter.TOTAL_LAUNCHED_MAPS, maps,
-                        JobCounter.TOTAL_LAUNCHED_REDUCES, reduces,
-                        JobCounter.NUM_FAILED_MAPS, failedMaps,
-                        JobCounter.NUM_FAILED_REDUCES, failedReduces)
-                .forEach((counter, count) -> {
-                    if (count > 0) {
-                        counters.findCounter(counter).setValue(count);
-                    }
-                });
+    /** Adds what Hadoop's master counts. Programs take these for the numbers of tasks, so retries are left out. */
+    public static Counters withLaunches(Counters counters, int maps, int reduces) {
+        if (maps > 0) {
+            counters.findCounter(JobCounter.TOTAL_LAUNCHED_MAPS).setValue(maps);
+        }
+        if (reduces > 0) {
+            counters.findCounter(JobCounter.TOTAL_LAUNCHED_REDUCES).setValue(reduces);
+        }
+        return counters;
     }
 
     @SuppressWarnings("deprecation") // tasks can still set a display name

@@ -36,6 +36,9 @@ final class FileTraffic {
 
     FileTraffic(Counters counters) {
         this.counters = counters;
+    }
+
+    void begin() {
         for (Statistics statistics : FileSystem.getAllStatistics()) {
             Map<FileSystemCounter, Long> numbers = new EnumMap<>(FileSystemCounter.class);
             NUMBERS.forEach((name, number) -> numbers.put(name, number.applyAsLong(statistics.getThreadStatistics())));

@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.api.TaskContext;
+import io.rondo.mapreduce.commit.AttemptCommit;
 import io.rondo.mapreduce.job.HadoopCounters;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.streaming.StreamingTasks;
@@ -10,6 +11,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.hadoop.fs.FileUtil;
 import org.apache.hadoop.mapred.FileOutputCommitter;
 import org.apache.hadoop.mapred.FileOutputFormat;
@@ -33,6 +36,8 @@ import org.slf4j.LoggerFactory;
 /** What comes before and after the loop of a map or reduce: its settings, directories, committer and counters. */
 final class HadoopAttempt {
     private static final Logger LOG = LoggerFactory.getLogger(HadoopAttempt.class);
+
+    private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=?((?:\"[^\"]*\"|'[^']*'|\\S)*)");
 
     final StagedJob job;
     final WorkerContext context;
@@ -72,14 +77,28 @@ final class HadoopAttempt {
     }
 
     void run(Loop loop) throws Exception {
-        Path directory = context.jobDirectory().resolve(".hadoop").resolve(id.toString());
+        Path directory = JobSurroundings.directory(context).resolve(id.toString());
         try {
             configure(directory);
-            runCommitted(loop);
+            JobSurroundings surroundings =
+                    context.ofJob(JobSurroundings.class, () -> new JobSurroundings(job, context));
+            if (surroundings.ownsProcess()) {
+                setSystemProperties();
+            }
+            surroundings.around(conf, context::progress, () -> runCommitted(loop));
         } catch (RuntimeException e) {
             throw unwrapped(e);
         } finally {
             FileUtil.fullyDelete(directory.toFile(), true);
+        }
+    }
+
+    /** The JVM runs already, so of the task's options only the properties can take effect. */
+    private void setSystemProperties() {
+        String own = task.isMapTask() ? MRJobConfig.MAP_JAVA_OPTS : MRJobConfig.REDUCE_JAVA_OPTS;
+        Matcher property = PROPERTY.matcher(conf.get(own, conf.get("mapred.child.java.opts", "")));
+        while (property.find()) {
+            System.setProperty(property.group(1), property.group(2).replaceAll("[\"']", ""));
         }
     }
 
@@ -116,13 +135,16 @@ final class HadoopAttempt {
                 return reporter.getCounter(group, name);
             }
         };
+        traffic.begin();
         try (AttemptReporter.Reports reports = reporter.start()) {
+            AttemptCommit commit = AttemptCommit.begin(job, conf, id, context);
             openCommitter(hadoop);
             try {
                 committer.setupTask(hadoop);
                 loop.run(this);
                 context.positionBy(() -> "");
                 context.progress();
+                commit.beforeCommitTask();
                 if (committer.needsTaskCommit(hadoop)) {
                     committer.commitTask(hadoop);
                 }
@@ -130,6 +152,7 @@ final class HadoopAttempt {
                 abort(hadoop);
                 throw e;
             }
+            commit.finish();
         }
         traffic.finish();
         context.addCounters(HadoopCounters.toRondo(reporter.counters()));

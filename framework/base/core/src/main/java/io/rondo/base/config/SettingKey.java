@@ -190,6 +190,11 @@ public enum SettingKey {
             "true",
             SettingRule.FLAG,
             "Whether a slow task gets a speculative attempt; use false for jobs whose tasks have side effects."),
+    JVM_PER_TASK(
+            "rondo.jvm-per-task",
+            "false",
+            SettingRule.FLAG,
+            "Whether each attempt of a task gets a JVM and a working directory of its own; for code with static state."),
     TASK_TIMEOUT(
             "rondo.task-timeout",
             "600s",

@@ -28,6 +28,7 @@ public final class Settings {
             SettingKey.CHANGED_FILES,
             SettingKey.CSV,
             SettingKey.INCREMENTAL,
+            SettingKey.JVM_PER_TASK,
             SettingKey.FOLD_BUFFER,
             SettingKey.MAX_REJECTS,
             SettingKey.MAX_RECORD_SIZE,

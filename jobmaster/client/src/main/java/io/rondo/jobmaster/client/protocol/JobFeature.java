@@ -20,5 +20,8 @@ public enum JobFeature {
     REPLACED_INPUTS,
     /** The job is one of Hadoop's, whose program and raw shuffle an earlier worker lacks. */
     @Since(4)
-    HADOOP_JOBS
+    HADOOP_JOBS,
+    /** Each attempt needs a process of its own. */
+    @Since(4)
+    JVM_PER_TASK
 }

@@ -201,6 +201,11 @@ public record JobSubmission(
         return Boolean.parseBoolean(settings.getOrDefault(key.key(), key.defaultValue()));
     }
 
+    /** Whether each attempt of a task runs in a process of its own. */
+    public boolean jvmPerTask() {
+        return Boolean.parseBoolean(settings.get(SettingKey.JVM_PER_TASK.key()));
+    }
+
     /** The settings for people to read: without passwords, and without values whose key suggests a secret. */
     public Map<String, String> shownSettings() {
         Map<String, String> shown = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.client.submit;
 
 import io.rondo.api.io.FileSlice;
+import io.rondo.base.config.SettingKey;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.engine.planner.PlannedOutput;
 import io.rondo.jobmaster.client.protocol.JobFeature;
@@ -23,6 +24,7 @@ final class JobFeatures {
     private static boolean uses(PlannedJob job, JobFeature feature) {
         return switch (feature) {
             case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
+            case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS ->

@@ -211,7 +211,8 @@ final class ReportHandler {
                 .count();
         return failed.attempt().kind() == StageKind.OUTPUT
                 ? retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same)
-                : retries.ofTask(failed.kind(), failed.code(), task.failures(), same);
+                : retries.ofJob(job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
+                        .ofTask(failed.kind(), failed.code(), task.failures(), same);
     }
 
     private Failure failure(Report.Failed failed) {

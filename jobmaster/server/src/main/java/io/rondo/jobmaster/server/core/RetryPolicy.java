@@ -3,14 +3,19 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * Decides what happens after an attempt has failed. {@code RetryPolicyTest} has the complete table.
  *
  * @param maxAttempts failures after which a task is not retried, as Hadoop's {@code mapreduce.map.maxattempts}
+ * @param insists whether to retry even a failure that looks deterministic
  */
-record RetryPolicy(int maxAttempts) {
+record RetryPolicy(int maxAttempts, boolean insists) {
+    /** The master keeps every attempt of a running job. */
+    private static final int MAX_OF_JOB = 100;
+
     /** If user code fails so often with the same message, the failure counts as deterministic. */
     private static final int DETERMINISTIC_FAILURES = 2;
 
@@ -26,6 +31,18 @@ record RetryPolicy(int maxAttempts) {
             ErrorCode.DIRECTORY_REFUSED.text(),
             ErrorCode.INPUT_RECORD_TOO_LARGE.text(),
             ErrorCode.LOOKUP_TOO_LARGE.text());
+
+    RetryPolicy(int maxAttempts) {
+        this(maxAttempts, false);
+    }
+
+    /** The policy for a job with these settings, which may state its attempts as Hadoop's jobs do. */
+    RetryPolicy ofJob(Map<String, String> settings, boolean map) {
+        String stated = settings.getOrDefault(map ? "mapreduce.map.maxattempts" : "mapreduce.reduce.maxattempts", "");
+        return stated.matches("[0-9]{1,9}")
+                ? new RetryPolicy(Math.min(Integer.parseInt(stated), MAX_OF_JOB), true)
+                : this;
+    }
 
     enum Verdict {
         /** Retry, on another worker if there is one. */
@@ -66,7 +83,7 @@ record RetryPolicy(int maxAttempts) {
     }
 
     private boolean isPermanent(ErrorKind kind, int failuresBefore, int sameBefore) {
-        boolean deterministic = kind == ErrorKind.USER && sameBefore + 1 >= DETERMINISTIC_FAILURES;
+        boolean deterministic = !insists && kind == ErrorKind.USER && sameBefore + 1 >= DETERMINISTIC_FAILURES;
         return deterministic || failuresBefore + 1 >= maxAttempts;
     }
 

@@ -1,0 +1,145 @@
+package io.rondo.mapreduce.task;
+
+import io.rondo.base.disk.Disk;
+import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.plan.task.WorkerContext;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.security.PrivilegedExceptionAction;
+import java.util.List;
+import java.util.Map;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.security.TokenCache;
+import org.apache.hadoop.security.Credentials;
+import org.apache.hadoop.security.UserGroupInformation;
+
+/** What the attempts of a job in one process share: its credentials and its distributed cache. */
+final class JobSurroundings implements Closeable {
+    private final Credentials credentials;
+    /** Null unless the job has secrets, which the process's own user must not be given. */
+    private final UserGroupInformation user;
+
+    private final boolean ownsProcess;
+    private final Path targets;
+    private LocalCache cache;
+    /** Finds cached files as resources, since YARN has the working directory on the class path. Null without any. */
+    private URLClassLoader loader;
+
+    JobSurroundings(StagedJob job, WorkerContext context) throws IOException {
+        JobConf conf = job.conf();
+        Path directory = directory(context);
+        this.credentials = readCredentials(job, conf);
+        this.user = hasSecrets(credentials) ? bearer(credentials) : null;
+        this.ownsProcess =
+                Path.of("").toRealPath().startsWith(context.jobDirectory().toRealPath());
+        this.targets = directory.resolve(CurrentDirectoryLinks.targetsName());
+        try {
+            asUser(() -> cache = LocalCache.of(conf, directory.resolve("cache"), context::progress));
+        } catch (IOException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+        if (!cache.links().isEmpty()) {
+            Disk.deleteTree(targets);
+            cache.linkInto(targets);
+            loader = new URLClassLoader(
+                    new URL[] {targets.toUri().toURL()}, Thread.currentThread().getContextClassLoader());
+        }
+    }
+
+    /** Where the job has its files on this worker. */
+    static Path directory(WorkerContext context) throws IOException {
+        return context.jobDirectory().resolve(".hadoop");
+    }
+
+    private static Credentials readCredentials(StagedJob job, JobConf conf) throws IOException {
+        Credentials credentials = new Credentials();
+        try (DataInputStream in = job.directory().getFileSystem(conf).open(job.credentialsFile())) {
+            credentials.readTokenStorageStream(in);
+        } catch (FileNotFoundException none) {
+            return new Credentials();
+        }
+        return credentials;
+    }
+
+    /** Hadoop's client gives every job a key for the shuffle. */
+    private static boolean hasSecrets(Credentials credentials) {
+        int ofShuffle = TokenCache.getShuffleSecretKey(credentials) == null ? 0 : 1;
+        return credentials.numberOfTokens() > 0 || credentials.numberOfSecretKeys() > ofShuffle;
+    }
+
+    private static UserGroupInformation bearer(Credentials credentials) throws IOException {
+        UserGroupInformation user = UserGroupInformation.createRemoteUser(
+                UserGroupInformation.getCurrentUser().getUserName());
+        user.addCredentials(credentials);
+        return user;
+    }
+
+    /** Whether the process runs nothing but this job. */
+    boolean ownsProcess() {
+        return ownsProcess;
+    }
+
+    /** Runs an attempt of the job with the credentials, files and classes that it expects. */
+    @SuppressWarnings("try") // the links exist for the time of the block
+    void around(JobConf conf, Runnable progress, Steps.Step attempt) throws Exception {
+        conf.setCredentials(new Credentials(credentials));
+        cache.describe(conf);
+        cache.linkInto(HadoopTask.workingDirectory(conf));
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (Closeable links = CurrentDirectoryLinks.OF_PROCESS.take(targets, openedByName(conf), progress)) {
+            if (loader != null) {
+                conf.setClassLoader(loader);
+                thread.setContextClassLoader(loader);
+            }
+            asUser(attempt);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    /** Keeps out of a user's directory what only a class loader, or a command in its own directory, will open. */
+    private List<String> openedByName(JobConf conf) {
+        boolean streams =
+                conf.get("stream.map.streamprocessor") != null || conf.get("stream.reduce.streamprocessor") != null;
+        return cache.links().entrySet().stream()
+                .filter(link -> ownsProcess || !cache.classPath().contains(link.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(name -> ownsProcess || !streams || name.startsWith("_partition"))
+                .toList();
+    }
+
+    private void asUser(Steps.Step step) throws Exception {
+        if (user == null) {
+            step.run();
+            return;
+        }
+        try {
+            user.doAs((PrivilegedExceptionAction<Void>) () -> {
+                step.run();
+                return null;
+            });
+        } catch (UndeclaredThrowableException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (loader != null) {
+            loader.close();
+        }
+        if (user != null) {
+            FileSystem.closeAllForUGI(user);
+        }
+    }
+}
