@@ -13,6 +13,7 @@ import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.worker.run.HadoopRuns;
 import io.rondo.worker.run.Recovered;
 import io.rondo.worker.run.Recovery;
 import io.rondo.worker.run.RunRecord;
@@ -74,7 +75,8 @@ final class RecoverCommand extends Command {
         if (StoreUri.isInStore(uri)) {
             throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
         }
-        RunSites sites = new RunSites(Storages.withoutStore()::of, Settings.of(Map.of()), Clock.SYSTEM);
+        RunSites sites =
+                new RunSites(Storages.withoutStore()::of, Settings.load(Settings.file(), Map.of()), Clock.SYSTEM);
         Recovery recovery = new Recovery(sites, recovered -> {
             if (!line.hasOption("json")) {
                 print(recovered.text());
@@ -112,6 +114,9 @@ final class RecoverCommand extends Command {
 
     /** A record names code to run, so it is followed only if this user has written it. */
     private static Sinks recordedSinks(RunRecord run, boolean own) {
+        if (HadoopRuns.includes(run)) {
+            return HadoopRuns.sinksOf(run);
+        }
         List<Path> jars = Sinks.jarsOf(run.program());
         String obstacle;
         if (run.argumentsWithheld()) {

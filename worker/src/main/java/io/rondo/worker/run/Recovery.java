@@ -46,6 +46,8 @@ public final class Recovery {
     /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
     private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
+    private BlockedPublication blocked = BlockedPublication.LOGGED;
+
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
     public interface Programs {
         /** @param own whether the place in which the record was found belongs to this user */
@@ -117,6 +119,7 @@ public final class Recovery {
         } else {
             findOf(uri, place -> false);
             findIn(uri, place -> true, place -> true);
+            findRuns(run -> HadoopRuns.writes(run, uri));
         }
         List<Recovered> all;
         try {
@@ -126,7 +129,10 @@ public final class Recovery {
         }
         refuseForeign();
         ForeignOutput.Owner holder = holders.get(uri);
-        if (holder != null && sites.namedBy(holder).isEmpty()) {
+        if (holder != null
+                && sites.namedBy(holder).isEmpty()
+                && all.stream()
+                        .noneMatch(recovered -> recovered.run().uniqueName().equals(holder.submission()))) {
             throw RondoException.user(
                     "output-reserved",
                     "The output " + readable(uri) + " is reserved by the job " + holder.job()
@@ -134,6 +140,24 @@ public final class Recovery {
                             + " no more, remove " + hiddenFiles(uri) + "." + warning(uri, holder));
         }
         return all;
+    }
+
+    /** Recovers some of this user's runs that write only to sinks, and does not wait for a blocked publication. */
+    void tryOnce(Predicate<RunRecord> wanted, Programs programs) throws IOException {
+        blocked = (note, millis) -> false;
+        findRuns(wanted);
+        try {
+            recoverAll(programs);
+        } finally {
+            forgetFinished();
+        }
+    }
+
+    private void findRuns(Predicate<RunRecord> wanted) throws IOException {
+        findIn(
+                sites.runDirectory(),
+                place -> recordOfLiving(new RunLog(place)).filter(wanted).isPresent(),
+                place -> false);
     }
 
     private void findOf(String uri, Predicate<RunPlace> related) throws IOException {
@@ -301,7 +325,7 @@ public final class Recovery {
                 if (!leftovers.isEmpty() && !log.isPublished()) {
                     throw new IOException("it has committed, and only its own program can publish " + leftovers.get(0));
                 }
-                outputs.publish(decision, log, BlockedPublication.LOGGED);
+                outputs.publish(decision, log, blocked);
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());

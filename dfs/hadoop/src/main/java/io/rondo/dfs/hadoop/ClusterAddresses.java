@@ -1,6 +1,5 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.base.config.SettingKey;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
@@ -48,13 +47,7 @@ final class ClusterAddresses {
                 .orElse(authority);
     }
 
-    /** Whether a URI with this authority, which may be null, is in the cluster that the configuration names. */
-    static boolean isConfigured(String authority, Configuration conf) {
-        return authority == null
-                || addresses(conf.get(SettingKey.CLUSTER.key(), "")).containsAll(addresses(authority));
-    }
-
-    private static List<String> addresses(String list) {
+    static List<String> addresses(String list) {
         return Stream.of(list.split(",")).map(String::strip).toList();
     }
 }

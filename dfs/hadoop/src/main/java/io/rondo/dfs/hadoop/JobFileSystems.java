@@ -1,6 +1,5 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.dfs.storage.Storages;
@@ -8,7 +7,9 @@ import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.hadoop.conf.Configuration;
 
@@ -19,6 +20,8 @@ import org.apache.hadoop.conf.Configuration;
  */
 public final class JobFileSystems {
     private static final List<String> BUCKET_SCHEMES = List.of("s3", "s3a");
+
+    private static final Map<String, Function<String, Storage>> BY_ADDRESS = new ConcurrentHashMap<>();
 
     /** Null until a job has used this process. */
     private static volatile Function<String, Storage> latest;
@@ -32,15 +35,31 @@ public final class JobFileSystems {
         }
     }
 
-    /** For a client: paths like {@code rondo:/data} are in the store of these storages from now on. */
+    /** For the client of an embedded engine: {@code rondo:/data} is in the store of these storages from now on. */
     public static void use(Function<String, Storage> storages) {
         latest = storages;
         addBuckets();
     }
 
-    /** Uses the storages of the job that this thread works for, if it does. */
-    public static void useThoseOfThread() {
-        JobStorages.find().filter(storages -> storages != latest).ifPresent(JobFileSystems::use);
+    /**
+     * Uses the storages of the job that this thread works for, if it does.
+     *
+     * @param addresses by which paths name that job's own store, separated by commas; may be null
+     */
+    public static void useThoseOfThread(String addresses) {
+        JobStorages.find().ifPresent(storages -> {
+            use(storages);
+            if (addresses != null) {
+                ClusterAddresses.addresses(addresses).forEach(address -> BY_ADDRESS.put(address, storages));
+            }
+        });
+    }
+
+    /** The site's configuration, for a recovery. */
+    public static Configuration ofSite() {
+        Configuration conf = SiteConfiguration.ofEnvironment();
+        adapt(conf);
+        return conf;
     }
 
     /** Replaces what a job's configuration says of the classes for buckets, which are those of its client. */
@@ -51,27 +70,22 @@ public final class JobFileSystems {
         }
     }
 
-    private static Optional<Function<String, Storage>> storages() {
-        Function<String, Storage> remembered = latest;
-        return remembered == null ? Optional.empty() : JobStorages.find().or(() -> Optional.of(remembered));
-    }
-
-    /** Empty outside a job, and in a recovery. */
-    static Optional<FileStore> store() {
-        try {
-            return storages().map(storages -> ((RondoStorage) storages.apply("rondo:/")).store());
-        } catch (RondoException e) {
-            if (e.code().equals("unknown-scheme")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+    /**
+     * Empty unless it is the store of a job that this process works for.
+     *
+     * @param authority of a URI; may be null
+     */
+    static Optional<FileStore> store(String authority) {
+        return Optional.ofNullable(authority == null ? latest : BY_ADDRESS.get(authority))
+                .map(storages -> ((RondoStorage) storages.apply("rondo:/")).store());
     }
 
     /** The storage of a bucket. Unless a worker grants the access, settings such as {@code fs.s3a.endpoint} count. */
     public static BucketStorage bucket(String uri, Configuration conf) {
-        Storage storage =
-                storages().orElseGet(() -> Storages.withoutStore()::of).apply(uri);
+        Storage storage = JobStorages.find()
+                .or(() -> Optional.ofNullable(latest))
+                .orElseGet(() -> Storages.withoutStore()::of)
+                .apply(uri);
         return ((BucketStorage) storage).withS3aSettings(conf::get);
     }
 }

@@ -79,8 +79,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         DefaultResources.allowSeveralAddresses(conf);
         String authority = ClusterAddresses.first(name).getAuthority();
         uri = URI.create(SCHEME + "://" + (authority == null ? "/" : authority));
-        if (ClusterAddresses.isConfigured(name.getAuthority(), conf)
-                && JobFileSystems.store().isPresent()) {
+        if (JobFileSystems.store(authority).isPresent()) {
             settings = Settings.of(Map.of());
         } else {
             connect(name, conf);
@@ -108,7 +107,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         }
         return share != null
                 ? share.store()
-                : JobFileSystems.store().orElseThrow(() -> new IOException("The store of " + uri + " has ended."));
+                : JobFileSystems.store(uri.getAuthority()).orElseThrow();
     }
 
     @Override

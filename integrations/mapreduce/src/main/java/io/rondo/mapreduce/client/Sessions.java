@@ -5,6 +5,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ public final class Sessions {
     /** Runs all of this process's jobs from now on, whichever framework they name. */
     public static void launchedBy(Launcher given) {
         launcher = given;
+        JobFileSystems.addBuckets();
     }
 
     static boolean takeAllJobs() {
@@ -108,6 +110,9 @@ public final class Sessions {
     private static Session add(Key key, Engine engine) {
         Session session = new Session(engine);
         OPEN.put(key, session);
+        if (engine.embedded()) {
+            JobFileSystems.use(engine::storage);
+        }
         ShutdownHookManager.get()
                 .addShutdownHook(
                         session::close,

@@ -11,6 +11,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.SubmitterClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.mapreduce.commit.CommitPlan;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,6 +103,7 @@ final class Submission {
         boolean started = false;
         try {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
+            CommitPlan.of(job).warning().ifPresent(LOG::warn);
             FollowedJob followed =
                     session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
             started = true;

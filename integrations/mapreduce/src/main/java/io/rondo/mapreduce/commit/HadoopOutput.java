@@ -16,6 +16,8 @@ public final class HadoopOutput implements Sink<Object, Object> {
     /** The name by which a plan must have this output. */
     public static final String NAME = "hadoop";
 
+    static final String WITHOUT_DIRECTORY = "the output of Hadoop's committer";
+
     private final StagedJob job;
     private final CommitPlan plan;
 
@@ -29,10 +31,10 @@ public final class HadoopOutput implements Sink<Object, Object> {
         return plan.allowsSpeculation();
     }
 
-    /** A recovery finds the sinks of dead runs by their names, so that of a directory is the same for all jobs. */
+    /** A recovery finds the sinks of dead runs by their names, so a name says nothing of the job. */
     @Override
     public String name() {
-        return plan.destination().map(Path::toString).orElse("the output of " + job.id());
+        return plan.destination().map(Path::toString).orElse(WITHOUT_DIRECTORY);
     }
 
     @Override

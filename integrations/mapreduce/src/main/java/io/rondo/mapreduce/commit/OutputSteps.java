@@ -100,15 +100,20 @@ final class OutputSteps implements Committer {
         }
     }
 
+    /** The client removes the staged job at its end. */
+    private boolean hasEnded() throws IOException {
+        return notes.has(Notes.ENDED) || !notes.has(Notes.PLAN);
+    }
+
     private void requireUnended() throws IOException {
-        if (!notes.has(Notes.PLAN) || notes.has(Notes.ENDED)) {
+        if (hasEnded()) {
             throw new IllegalPlan(
                     "The job " + staged.id() + " is over, or its files in " + staged.directory() + " are gone.");
         }
     }
 
     private void cleanIfLate() throws IOException {
-        if (place.isPresent() && notes.has(Notes.ENDED)) {
+        if (place.isPresent() && hasEnded()) {
             place.get().clean();
         }
     }
@@ -129,17 +134,23 @@ final class OutputSteps implements Committer {
         }
     }
 
+    /** A recovery ends a dead job with the sink of the next one, whose committer is not concerned. */
+    private boolean isOwnJob() throws IOException {
+        return Arrays.equals(notes.read(Notes.JOB).orElse(null), job.getBytes(StandardCharsets.UTF_8));
+    }
+
     @Override
     public void publish(String prepared) throws IOException {
-        if (!prepared.isEmpty()) {
+        if (!isOwnJob()) {
+            new DeadJobProgram.Ending(place).publish(prepared);
+        } else if (!prepared.isEmpty()) {
             place.orElseThrow().publish(prepared);
         }
     }
 
     @Override
     public void clean(Optional<String> published) throws IOException {
-        // A recovery cleans up after a dead job with the sink of the next one, whose committer is not concerned.
-        if (Arrays.equals(notes.read(Notes.JOB).orElse(null), job.getBytes(StandardCharsets.UTF_8))) {
+        if (isOwnJob()) {
             notes.add(Notes.ENDED);
             if (published.isEmpty() && callsCommitter()) {
                 abort();

@@ -9,6 +9,7 @@ import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.BucketStorage.PendingFile;
 import io.rondo.plan.storage.BucketStorage.Upload;
 import io.rondo.plan.storage.Storage;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -218,7 +219,7 @@ final class PendingUploads implements Place {
 
     private Manifest manifest(String name) throws IOException {
         return Wire.of(Manifest.class)
-                .decode(read(hidden + name).orElseThrow(() -> new IOException(hidden + name + " is gone.")));
+                .decode(read(hidden + name).orElseThrow(() -> new FileNotFoundException(hidden + name + " is gone.")));
     }
 
     @Override
@@ -250,7 +251,8 @@ final class PendingUploads implements Place {
                     && bucket.stat(object.uri())
                             .filter(present -> present.length() == object.length())
                             .isEmpty()) {
-                throw new IOException(object.uri() + " is lost: its upload was aborted, or the object deleted.");
+                throw new FileNotFoundException(
+                        object.uri() + " is lost: its upload was aborted, or the object deleted.");
             }
         });
         if (plan.marksSuccess() && isHeld()) { // a late call must not mark what is there now
@@ -305,6 +307,9 @@ final class PendingUploads implements Place {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException unchecked) {
                 throw unchecked;
+            }
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
             }
             throw new IOException(e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {

@@ -40,6 +40,7 @@ interface Place {
     String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
             throws Exception;
 
+    /** Throws {@link FileNotFoundException} if somebody has removed the prepared files. */
     void publish(String prepared) throws IOException;
 
     /** Removes all that is not published, and the claim. */

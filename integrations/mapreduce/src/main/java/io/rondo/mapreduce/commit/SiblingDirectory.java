@@ -2,6 +2,7 @@ package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.plan.storage.HiddenNames;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -202,7 +203,7 @@ final class SiblingDirectory implements Place {
         Path ready = new Path(closed, READY);
         Path aside = new Path(control, ASIDE);
         if (!files.exists(closed) && !files.exists(destination)) {
-            throw new IOException("The job's files, in " + ready + ", are gone.");
+            throw new FileNotFoundException("The job's files, in " + ready + ", are gone.");
         }
         if (!files.exists(aside) && files.exists(ready)) {
             if (files.isFile(destination)) {

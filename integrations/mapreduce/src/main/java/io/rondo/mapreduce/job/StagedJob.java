@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.job;
 
 import io.rondo.api.Args;
+import io.rondo.base.config.SettingKey;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,9 +29,12 @@ public record StagedJob(Path directory, JobID id) {
     /** Parsing a job's configuration takes longer than a small task does. The latest used comes last. */
     private static final Map<StagedJob, JobConf> PARSED = new LinkedHashMap<>(MAX_REMEMBERED, 1, true);
 
-    /** The job that a program's {@link #arguments} name. */
+    /** The job that a program's {@link #arguments} name. In a task, its paths have that task's rights from now on. */
     public static StagedJob of(Args args) {
-        return new StagedJob(new Path(args.get(1)), JobID.forName(args.get(0)));
+        StagedJob job = new StagedJob(new Path(args.get(1)), JobID.forName(args.get(0)));
+        JobFileSystems.useThoseOfThread(job.directory.toUri().getAuthority());
+        JobFileSystems.useThoseOfThread(job.parsed().get(SettingKey.CLUSTER.key()));
+        return job;
     }
 
     public List<String> arguments() {
@@ -49,7 +53,6 @@ public record StagedJob(Path directory, JobID id) {
 
     /** A copy of the job's configuration, which loads classes with this thread's context class loader. */
     public JobConf conf() {
-        JobFileSystems.useThoseOfThread();
         JobConf conf = new JobConf(parsed());
         conf.setClassLoader(Thread.currentThread().getContextClassLoader());
         return conf;
