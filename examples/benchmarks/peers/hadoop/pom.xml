@@ -36,6 +36,11 @@
       <artifactId>hadoop-mapreduce-examples</artifactId>
       <version>3.4.2</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-streaming</artifactId>
+      <version>3.4.2</version>
+    </dependency>
     <!-- The mini cluster's own classes ask for it. -->
     <dependency>
       <groupId>junit</groupId>

@@ -29,6 +29,9 @@ final class BenchmarkTable {
             "workers",
             "wordcount-groups",
             "sort",
+            "hadoop-wordcount",
+            "hadoop-terasort",
+            "hadoop-streaming",
             "secondarysort",
             "latest",
             "join",
@@ -60,6 +63,7 @@ final class BenchmarkTable {
     private final Optional<Path> baseline;
     private final double scale;
     private final TpchTable tpch;
+    private final HadoopJars hadoop;
 
     BenchmarkTable(BenchmarkOptions options, SystemCommands systems, TpchTable tpch) {
         this.directory = options.directory();
@@ -69,6 +73,7 @@ final class BenchmarkTable {
         this.baseline = options.baseline();
         this.scale = options.scale();
         this.tpch = tpch;
+        this.hadoop = new HadoopJars(directory, systems);
     }
 
     private long scaled(long full) {
@@ -91,6 +96,9 @@ final class BenchmarkTable {
             case "wordcount-groups" -> groups();
             case "sort" -> sort(name, 10_000_000, true);
             case "sort-100m" -> sort(name, 100_000_000, false);
+            case "hadoop-wordcount" -> hadoop.wordCount(name, text());
+            case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
+            case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
             case "secondarysort" ->
                 withSpark(
                         name,
@@ -369,7 +377,7 @@ final class BenchmarkTable {
                 name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how, false, all);
     }
 
-    private static String megabytes(Path file) throws IOException {
+    static String megabytes(Path file) throws IOException {
         return Files.size(file) / 1_000_000 + " MB";
     }
 }

@@ -30,6 +30,17 @@ record ResultDigest(long lines, long sum, boolean ordered) {
         return new ResultDigest(lines.count, lines.sum, lines.ordered);
     }
 
+    /** The same for binary records of one length. */
+    static ResultDigest ofRecords(Path output, int length, boolean checkOrder) throws IOException {
+        Lines records = new Lines(checkOrder);
+        for (Path part : parts(output)) {
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(part), BUFFER)) {
+                records.readRecords(in, length);
+            }
+        }
+        return new ResultDigest(records.count, records.sum, records.ordered);
+    }
+
     /** The digest of lines {@code key TAB number}, with each number rounded to a millionth of itself. */
     static ResultDigest rounded(Path output) throws IOException {
         Lines lines = new Lines(false);
@@ -92,6 +103,13 @@ record ResultDigest(long lines, long sum, boolean ordered) {
             }
             if (length > 0) {
                 take(length);
+            }
+        }
+
+        void readRecords(InputStream in, int length) throws IOException {
+            line = new byte[length];
+            for (int read = in.readNBytes(line, 0, length); read > 0; read = in.readNBytes(line, 0, length)) {
+                take(read);
             }
         }
 

@@ -113,6 +113,15 @@ final class SystemCommands {
                 output);
     }
 
+    /** @param arguments a jar and what follows it, up to the output */
+    Contender rondoJar(String system, List<String> arguments) {
+        Path output = output(system);
+        List<String> command =
+                new ArrayList<>(List.of(root.resolve("bin/submit").toString(), "-D", "rondo.cluster="));
+        command.addAll(arguments);
+        return new Contender(system, false, words(command, List.of(), output), output);
+    }
+
     /** A connected client on a running cluster, so that only the job's time is measured. */
     Contender rondoCluster(String system, String shape, int workers, int runs, String program, String... arguments) {
         Path output = output(system);
@@ -196,12 +205,21 @@ final class SystemCommands {
     }
 
     Contender hadoop(String how, String program, Path input) {
+        return hadoopMain(how, "io.rondo.peers.HadoopJobs", List.of(how, program, input.toString()));
+    }
+
+    /** @param arguments those before the output */
+    Contender hadoopMain(String how, String main, List<String> arguments) {
         String system = "Hadoop 3.4.2 " + how;
         Path output = output(system);
-        List<String> first = Stream.concat(
-                        java("hadoop").stream(), Stream.of("io.rondo.peers.HadoopJobs", how, program))
+        List<String> first = Stream.of(java("hadoop"), List.of(main), arguments)
+                .flatMap(List::stream)
                 .toList();
-        return new Contender(system, true, words(first, List.of(input), output), output);
+        return new Contender(system, true, words(first, List.of(), output), output);
+    }
+
+    Path jarsOf(String peer) {
+        return root.resolve(".rondo/peer-" + peer);
     }
 
     private List<String> java(String peer) {
@@ -211,7 +229,7 @@ final class SystemCommands {
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
-                root.resolve(".rondo/peer-" + peer) + "/*");
+                jarsOf(peer) + "/*");
     }
 
     /** Sorts whole lines by their bytes, which for these rows is the order of their keys. */

@@ -25,15 +25,7 @@ public final class HadoopJobs {
         conf.setInt("mapreduce.job.reduces", 2);
         boolean done;
         if (args[0].equals("yarn")) {
-            try (MiniMRYarnCluster cluster = new MiniMRYarnCluster("compared", 1)) {
-                conf.set("fs.defaultFS", "file:///");
-                conf.setInt("yarn.nodemanager.resource.memory-mb", 6144);
-                conf.setInt("mapreduce.map.memory.mb", 1536);
-                conf.setInt("mapreduce.reduce.memory.mb", 1536);
-                conf.set("mapreduce.map.java.opts", "-Xmx1g");
-                conf.set("mapreduce.reduce.java.opts", "-Xmx1g");
-                cluster.init(conf);
-                cluster.start();
+            try (MiniMRYarnCluster cluster = LoopbackYarn.start(conf)) {
                 done = run(new Configuration(cluster.getConfig()), args);
             }
         } else {
