@@ -123,7 +123,7 @@ public final class Compressions {
         return ofHead(uri, head, head.length);
     }
 
-    private static byte[] head(InputFile file, int most) throws IOException {
+    static byte[] head(InputFile file, int most) throws IOException {
         byte[] head = new byte[most];
         int length = 0;
         for (int read = 0; read >= 0 && length < head.length; length += Math.max(0, read)) {

@@ -19,6 +19,8 @@ final class FileSignatures {
     /** How many bytes are compared; a tar archive has its mark at byte 257. */
     static final int BYTES = 265;
 
+    private static final String SEQUENCE_FILE = "a Hadoop SequenceFile";
+
     /** The most that Hadoop's Snappy codec compresses at once with its default buffer of 256 KiB. */
     private static final int SNAPPY_PART = 218_422;
 
@@ -51,7 +53,7 @@ final class FileSignatures {
             other("a tar archive", 257, "7573746172202000"),
             other("a file of Excel or Word", 0, "d0cf11e0a1b11ae1"),
             other("an Arrow file", 0, "4152524f57310000"),
-            other("a Hadoop SequenceFile", 0, "53455106"),
+            other(SEQUENCE_FILE, 0, "53455106"),
             other("an Avro file", 0, "4f626a01"),
             other("a Parquet file", 0, "5041523115"));
 
@@ -92,7 +94,10 @@ final class FileSignatures {
             if (signature.matches(head, length)) {
                 if (signature.compression() == null) {
                     throw new UnreadableInput("The file " + uri + " is " + signature.description()
-                            + ", which cannot be read as lines. Unpack or convert it first.");
+                            + ", which cannot be read as lines. "
+                            + (signature.description().equals(SEQUENCE_FILE)
+                                    ? SequenceFileAdvice.TO_READ + "."
+                                    : "Unpack or convert it first."));
                 }
                 return Optional.of(signature.compression());
             }

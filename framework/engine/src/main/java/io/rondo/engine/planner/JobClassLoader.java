@@ -28,6 +28,7 @@ public class JobClassLoader extends AdaptingClassLoader {
             "io.rondo.iceberg.",
             "io.rondo.jdbc.",
             "io.rondo.kryo.",
+            "io.rondo.mapreduce.",
             "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";
 

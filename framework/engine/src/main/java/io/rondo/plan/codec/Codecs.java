@@ -147,6 +147,10 @@ public final class Codecs {
     private static <T> Codec<T> fallback(DataType type) {
         boolean concrete = type.type() != Object.class
                 && (type.type().isArray() || !Modifier.isAbstract(type.type().getModifiers()));
+        Optional<Codec<T>> ofWritable = HadoopCodecs.of((Class<T>) type.type());
+        if (ofWritable.isPresent()) {
+            return ofWritable.get();
+        }
         boolean hasFallback = false;
         for (FallbackCodecs fallbacks : ServiceLoader.load(FallbackCodecs.class, Codecs.class.getClassLoader())) {
             Optional<Codec<T>> found = fallbacks.find((Class<T>) type.type());

@@ -239,6 +239,8 @@ class AllFormatsTest {
             MemoryFile.of(other.output(), Item.class, MANY.subList(0, 2))
                     .assertRefused(format.input(Item.class), "cannot be read");
         }
+        MemoryFile.text("SEQ\6\31org.apache.hadoop.io.Text")
+                .assertRefused(format.input(Item.class), "HadoopFormats.sequenceFile");
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
 import io.rondo.formats.row.BadValue;
+import io.rondo.plan.compress.SequenceFileAdvice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +32,8 @@ abstract class ContainerReader implements Closeable {
     ContainerReader(InputFile file, FileSlice slice) throws IOException {
         end = Math.min(file.length(), slice.start() + slice.length() + DataFileConstants.SYNC_SIZE);
         if (!Arrays.equals(DataFileConstants.MAGIC, FileStreams.bytes(file, 0, DataFileConstants.MAGIC.length))) {
-            throw new BadValue("it does not begin as an Avro container file does");
+            throw new BadValue(
+                    SequenceFileAdvice.about(file).orElse("it does not begin as an Avro container file does"));
         }
         try (var header = new DataFileReader<>(new Seekable(file), new NoRows())) {
             schema = header.getSchema();

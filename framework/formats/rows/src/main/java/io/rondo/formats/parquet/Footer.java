@@ -5,6 +5,7 @@ import static io.rondo.formats.parquet.ThriftReader.END;
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
+import io.rondo.plan.compress.SequenceFileAdvice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -106,7 +107,9 @@ final class Footer {
             throw new BadValue(
                     magic.equals(ENCRYPTED_MAGIC)
                             ? "it is encrypted"
-                            : "it has no footer, so it is in another format, was cut short, or is still being written");
+                            : SequenceFileAdvice.about(file)
+                                    .orElse(
+                                            "it has no footer, so it is in another format, was cut short, or is still being written"));
         }
         int length = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getInt();
         if (length < 0 || length > end) {

@@ -1,0 +1,93 @@
+package io.rondo.mapreduce.writable;
+
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.codec.Codec;
+import io.rondo.plan.codec.HadoopCodecs;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.hadoop.io.DataInputBuffer;
+import org.apache.hadoop.io.DataOutputBuffer;
+import org.apache.hadoop.io.NullWritable;
+import org.apache.hadoop.io.Writable;
+
+/** Sends values that are Writables by their own {@code write} and {@code readFields}. */
+public final class WritableCodecs implements HadoopCodecs {
+    @Override
+    public <T> Optional<Codec<T>> find(Class<T> type) {
+        return Writables.maker(type).map(maker -> new WritableCodec<>(type, maker));
+    }
+
+    private static final class WritableCodec<T> implements Codec<T> {
+        /**
+         * Begins each value. A worker of an earlier release uses Kryo, whose values begin with 1, and to which this is
+         * a reference to nothing. So neither misreads the other's.
+         */
+        private static final byte MARK = 0x7f;
+
+        private final Class<T> type;
+        private final Supplier<Writable> maker;
+        private final DataOutputBuffer output = new DataOutputBuffer();
+        private final DataInputBuffer input = new DataInputBuffer();
+
+        WritableCodec(Class<T> type, Supplier<Writable> maker) {
+            this.type = type;
+            this.maker = maker;
+        }
+
+        @Override
+        public void write(T value, ByteOutput out) {
+            if (value.getClass() != type) {
+                throw refused("it is a " + value.getClass().getName() + ", and would not be read as one", null);
+            }
+            try {
+                ((Writable) value).write(output.reset());
+            } catch (IOException e) {
+                throw refused("its method write has thrown " + e, e);
+            }
+            if (output.getLength() == 0 && type != NullWritable.class) {
+                throw refused("its method write writes nothing", null);
+            }
+            out.writeByte(MARK);
+            out.write(output.getData(), 0, output.getLength());
+        }
+
+        @Override
+        public T read(ByteInput in) {
+            if (in.bytes[in.position] != MARK) {
+                throw new IllegalStateException("A value of " + type.getName() + " comes from a worker of an earlier"
+                        + " release. Run the job again when all workers are upgraded.");
+            }
+            input.reset(in.bytes, in.position + 1, in.remaining() - 1);
+            in.position = in.limit;
+            Writable value = maker.get();
+            try {
+                value.readFields(input);
+            } catch (IOException e) {
+                throw refused("its method readFields has thrown " + e, e);
+            }
+            if (input.getPosition() != in.limit) {
+                throw refused("its method readFields reads less than write has written", null);
+            }
+            return type.cast(value);
+        }
+
+        private IllegalArgumentException refused(String why, Exception cause) {
+            return new IllegalArgumentException(
+                    "A value of " + type.getName() + " cannot be serialised: " + why
+                            + ". Map it to a record of standard types first.",
+                    cause);
+        }
+
+        @Override
+        public boolean ordered() {
+            return false;
+        }
+
+        @Override
+        public String name() {
+            return "writable:" + type.getName();
+        }
+    }
+}
