@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The place of a position: an output that each run overwrites, with one file and {@code _SUCCESS}. Jobs write it as they
@@ -132,8 +131,11 @@ public final class PositionDirectory {
             for (String old : replaced()) {
                 files.deleteTree(old);
             }
+            String removed = HiddenNames.beside(uri) + "reset";
+            if (files.stat(removed).isPresent()) { // left by a reset that was killed
+                files.deleteTree(removed);
+            }
             if (files.stat(uri).isPresent()) {
-                String removed = HiddenNames.beside(uri) + "reset-" + UUID.randomUUID();
                 files.move(uri, removed);
                 files.deleteTree(removed);
             }
