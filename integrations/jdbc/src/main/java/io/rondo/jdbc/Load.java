@@ -111,6 +111,9 @@ final class Load {
         }
         String source = server.comparable(this);
         if (change.key().isEmpty()) {
+            if (server.hasMovingLiteral(condition(), source)) {
+                throw WriteMode.readsClock(change.replaced());
+            }
             refuseAny(
                     columns,
                     source + " WHERE " + condition() + " IS NOT TRUE",

@@ -10,9 +10,12 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Writes to PostgreSQL. Settings and locks last for one transaction, so a pooler may give each to another connection.
@@ -27,6 +30,8 @@ final class PostgresServer extends Server {
 
     /** The transaction has used NOTIFY or a temporary table, or too many are prepared. */
     private static final Set<String> UNPREPARABLE_STATES = Set.of("0A000", "53200");
+
+    private static final Pattern MOVING_LITERAL = Pattern.compile("'\\s*(now|today|tomorrow|yesterday)\\b[^']*'");
 
     /** Follows domains and arrays down to the type that reads the values. */
     private static final String COLUMNS = """
@@ -251,6 +256,22 @@ final class PostgresServer extends Server {
         if (!load.change().key().isEmpty()) {
             run("ANALYZE " + load.stagingName());
         }
+    }
+
+    /** Only its type tells whether {@code 'today'} is a text or a date. A plan shows the text, or the date's digits. */
+    @Override
+    boolean hasMovingLiteral(String condition, String source) throws SQLException {
+        for (String word : SqlWords.of(condition)) {
+            Matcher moving = MOVING_LITERAL.matcher(word);
+            if (moving.matches()) {
+                String plan = rows("EXPLAIN VERBOSE SELECT " + condition + " FROM " + source)
+                        .toString();
+                if (!plan.toLowerCase(Locale.ROOT).contains(moving.group(1))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Two jobs that replace rows at once would not see each other's new ones, and both would stay. */

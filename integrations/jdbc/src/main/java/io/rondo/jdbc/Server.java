@@ -200,6 +200,11 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return load.source();
     }
 
+    /** Whether the server takes a literal in a condition on these rows for a time that moves with the clock. */
+    boolean hasMovingLiteral(String condition, String source) throws SQLException {
+        return false;
+    }
+
     /** Runs after the checks, outside a transaction. */
     void afterChecks(Load load) throws SQLException {}
 

@@ -54,10 +54,14 @@ public final class WriteMode {
             throw new IllegalPlan("The condition of replaceWhere is empty. To replace all rows, use replaceAll().");
         }
         if (KeyOrigin.readsClock(condition)) {
-            throw new IllegalPlan("The condition " + condition + " reads the clock, so a commit that is finished"
-                    + " later would delete the rows of another day. Put the date itself into the condition.");
+            throw readsClock(condition);
         }
         return new WriteMode(condition, List.of(), List.of(), false);
+    }
+
+    static IllegalPlan readsClock(String condition) {
+        return new IllegalPlan("The condition " + condition + " reads the clock, so a commit that is finished"
+                + " later would delete the rows of another day. Put the date itself into the condition.");
     }
 
     /**

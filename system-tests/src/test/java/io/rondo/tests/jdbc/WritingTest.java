@@ -528,6 +528,21 @@ class WritingTest {
         }
     }
 
+    record Entry(LocalDate day, String label) {}
+
+    @Test
+    void postgresTellsTodayAsADateFromTodayAsAText() throws Exception {
+        schema = databases.newSchema(Kind.POSTGRES);
+        schema.sql("CREATE TABLE entries (day date, label text)");
+        List<Entry> rows = List.of(new Entry(LocalDate.of(2024, 5, 1), "today"));
+
+        assertRefused(
+                "another day", () -> write("entries", Entry.class, WriteMode.replaceWhere("day < 'Today'"), rows));
+        write("entries", Entry.class, WriteMode.replaceWhere("label IN ('today', 'now')"), rows);
+
+        assertEquals(List.of("today"), schema.sql("SELECT label FROM entries"));
+    }
+
     /** A column of the type inet makes all rows text, and so does a long decimal with the rest of its batch. */
     @Test
     void rowsInPostgresBinaryFormatEqualThoseInText() throws Exception {
