@@ -82,6 +82,12 @@ final class JobShutdownHook implements AutoCloseable {
         over = true;
     }
 
+    /** Leaves the end of the process to the caller, who gets what removes the command's temporary files. */
+    synchronized Runnable handOver() {
+        over = true;
+        return cleaning;
+    }
+
     private synchronized void interrupted() {
         if (over) {
             return;

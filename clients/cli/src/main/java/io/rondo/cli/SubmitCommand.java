@@ -16,6 +16,7 @@ import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.IdleRuns;
+import io.rondo.client.engine.MainLauncher;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -54,7 +56,7 @@ public final class SubmitCommand extends Command {
         super(
                 "submit",
                 "JAR [MAIN-CLASS] [ARGS]",
-                "Runs a job program or a workflow. In place of JAR, give a .java file, a directory of sources or"
+                "Runs a job program, a workflow or the main class of a Hadoop job. In place of JAR, give a .java file, a directory of sources or"
                         + " classes, or the word examples. Without --cluster, and"
                         + " without rondo.cluster in the settings, the job runs in this process.");
     }
@@ -194,6 +196,10 @@ public final class SubmitCommand extends Command {
             throws Exception {
         try (URLClassLoader loader = LoadedProgram.classLoader(
                 words.classPath(), Thread.currentThread().getContextClassLoader())) {
+            Optional<MainLauncher.Main> main = HadoopMain.find(words.programClass(), words.classPath(), loader);
+            if (main.isPresent()) {
+                return runMain(main.get(), line, words, job, settings, engine, interruption);
+            }
             Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);
             boolean workflow = Workflow.class.isAssignableFrom(type);
             if (workflow) {
@@ -224,6 +230,30 @@ public final class SubmitCommand extends Command {
                         ? runWorkflow(rondo, type.asSubclass(Workflow.class), run)
                         : runJob(rondo, LoadedProgram.asProgram(type), run);
             }
+        }
+    }
+
+    private static ExitCode runMain(
+            MainLauncher.Main main,
+            CommandLine line,
+            Arguments words,
+            Map<String, String> properties,
+            Settings settings,
+            Supplier<Engine> engine,
+            JobShutdownHook interruption)
+            throws Exception {
+        try (main) {
+            HadoopMain.checkOptions(line, words.programClass());
+            boolean onCluster = settings.has(SettingKey.CLUSTER) && !onSpark(line);
+            boolean succeeded = main.run(new MainLauncher.Launch(
+                    words.arguments(),
+                    words.files(),
+                    properties,
+                    settings,
+                    onCluster ? Optional.empty() : Optional.of(engine),
+                    line.hasOption("quiet"),
+                    interruption::handOver));
+            return succeeded ? ExitCode.SUCCEEDED : ExitCode.FAILED;
         }
     }
 

@@ -3,6 +3,7 @@ package io.rondo.cli.source;
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.Workflow;
+import io.rondo.engine.planner.MainMethods;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The programs and workflows among some classes, and the choice of the one to run. */
+/** The programs and workflows among some classes, or else their main classes, and the choice of the one to run. */
 final class EntryPoints {
     private final Path origin;
     private final List<Class<?>> found = new ArrayList<>();
@@ -19,15 +20,30 @@ final class EntryPoints {
     /** Runs no code of the classes. */
     EntryPoints(Path origin, List<String> classNames, ClassLoader loader) {
         this.origin = origin;
+        List<Class<?>> others = new ArrayList<>();
         for (String name : classNames) {
             try {
                 Class<?> type = Class.forName(name, false, loader);
                 if (canRun(type)) {
                     found.add(type);
+                } else {
+                    others.add(type);
                 }
             } catch (ClassNotFoundException | LinkageError | SecurityException e) {
                 unloadable.add("The class " + name + " cannot be loaded: " + e);
             }
+        }
+        if (found.isEmpty()) {
+            others.stream().filter(this::hasMain).forEach(found::add);
+        }
+    }
+
+    private boolean hasMain(Class<?> type) {
+        try {
+            return MainMethods.of(type).isPresent() && type.getCanonicalName() != null;
+        } catch (LinkageError e) {
+            unloadable.add("The class " + type.getName() + " cannot be loaded: " + e);
+            return false;
         }
     }
 
@@ -56,7 +72,7 @@ final class EntryPoints {
             throw RondoException.user(
                     "program-missing",
                     "No class in " + origin + " implements " + Program.class.getName() + " or "
-                            + Workflow.class.getName() + "."
+                            + Workflow.class.getName() + ", and none has the main method of a Hadoop job."
                             + (unloadable.isEmpty()
                                     ? ""
                                     : " " + unloadable.get(0) + ". Name the directory at which the packages begin,"

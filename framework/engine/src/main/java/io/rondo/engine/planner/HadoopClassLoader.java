@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  * The job's jars supply only the classes in Hadoop's packages that Rondo lacks, such as those of HBase.
  */
 public class HadoopClassLoader extends JobClassLoader {
+    protected static final String LOG4J_SETTINGS = "log4j.properties";
+
     /** Hadoop and Rondo, and the libraries whose types are in Hadoop's API. */
     private static final List<String> SHARED =
             List.of("org.apache.hadoop.", "io.rondo.", "org.slf4j.", "org.apache.commons.cli.");
@@ -56,7 +58,13 @@ public class HadoopClassLoader extends JobClassLoader {
     @Override
     public URL getResource(String name) {
         URL hadoops = HADOOPS_RESOURCE.matcher(name).matches() ? getParent().getResource(name) : null;
-        return hadoops == null ? super.getResource(name) : hadoops;
+        URL found = hadoops == null ? super.getResource(name) : hadoops;
+        return found == null && name.equals(LOG4J_SETTINGS) ? defaultLog4jSettings() : found;
+    }
+
+    /** Hadoop's jobs expect Log4j without bringing it, and it complains if it has no settings. */
+    protected static URL defaultLog4jSettings() {
+        return JobClassLoader.class.getResource(LOG4J_SETTINGS);
     }
 
     /** The providers of a Hadoop in the job's jars would not link with Rondo's, and fail every search for the service. */

@@ -112,7 +112,7 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
             throw RondoException.user(
                     "program-unusable",
                     "The class " + type.getName() + " does not implement io.rondo.api.Program. Name the class whose"
-                            + " define method describes the job.");
+                            + " define method describes the job, or the class with the main method of a Hadoop job.");
         }
         return type.asSubclass(Program.class);
     }

@@ -81,6 +81,10 @@ public final class Refusals {
         Refused(String message) {
             super(message);
         }
+
+        Refused(RuntimeException cause) {
+            super(cause.getMessage(), cause);
+        }
     }
 
     private Refusals() {}

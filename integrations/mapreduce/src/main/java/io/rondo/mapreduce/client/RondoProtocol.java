@@ -60,7 +60,7 @@ final class RondoProtocol extends ReportingProtocol {
             try {
                 session = Sessions.connect(Sessions.settings(conf));
             } catch (RondoException e) {
-                throw new IOException(e.getMessage(), e);
+                throw new Refusals.Refused(e);
             }
         }
         return session;

@@ -45,9 +45,10 @@ public final class Sessions {
      *
      * @param jar with the main class
      * @param libraries that tasks need too
+     * @param files for the distributed cache
      * @param failures gets the report of each job that fails
      */
-    public record Launcher(Path jar, List<Path> libraries, Consumer<String> failures) {}
+    public record Launcher(Path jar, List<Path> libraries, List<Path> files, Consumer<String> failures) {}
 
     private Sessions() {}
 

@@ -1,7 +1,6 @@
 package io.rondo.mapreduce.client;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -13,10 +12,12 @@ import io.rondo.engine.planner.SubmitterClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.mapreduce.commit.CommitPlan;
 import io.rondo.mapreduce.job.StagedJob;
+import io.rondo.mapreduce.program.HadoopProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,20 @@ final class Submission {
 
     private static final String DEFAULT_QUEUE = "default";
 
+    /** Where the generic option {@code -files} puts its value. */
+    private static final String FILES_TO_STAGE = "tmpfiles";
+
+    /** The user's file may have these for Rondo's programs. A Hadoop job has its own formats. */
+    private static final List<SettingKey> OF_PROGRAMS = List.of(
+            SettingKey.CHANGED_FILES,
+            SettingKey.CSV,
+            SettingKey.INCREMENTAL,
+            SettingKey.INPUT_COMPRESSION,
+            SettingKey.MAX_REJECTS,
+            SettingKey.OUTPUT_COMPRESSION,
+            SettingKey.REDUCERS,
+            SettingKey.REJECTS);
+
     private final Session session;
     private final Configuration conf;
     /** Whether tasks run in this process, with the submitter's classes. */
@@ -57,13 +72,28 @@ final class Submission {
         this.conf = conf;
         this.sharesClasses = session.embedded() && !Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK);
         this.classPath = new JobClassPath(conf, sharesClasses);
+        String framework = conf.getTrimmed(MRConfig.FRAMEWORK_NAME, "");
+        if (!framework.equals(RondoProvider.FRAMEWORK) && !isDefault(conf, MRConfig.FRAMEWORK_NAME)) {
+            LOG.warn("The job names the framework {}, but under bin/submit it runs on Rondo.", framework);
+        }
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
+        addLaunchersFiles();
         conf.set(MRJobConfig.SHARED_CACHE_MODE, "disabled"); // a service of YARN
         conf.setBoolean(Job.USE_WILDCARD_FOR_LIBJARS, false);
         for (String key : List.of(Job.COMPLETION_POLL_INTERVAL_KEY, Job.PROGRESS_MONITOR_POLL_INTERVAL_KEY)) {
             if (isDefault(conf, key)) {
                 conf.setInt(key, POLL_MILLIS);
             }
+        }
+    }
+
+    private void addLaunchersFiles() {
+        Sessions.Launcher launcher = Sessions.launcher();
+        if (launcher != null && !launcher.files().isEmpty()) {
+            Set<String> files = new LinkedHashSet<>(conf.getStringCollection(FILES_TO_STAGE));
+            launcher.files()
+                    .forEach(file -> files.add(file.toAbsolutePath().toUri().toString()));
+            conf.setStrings(FILES_TO_STAGE, files.toArray(new String[0]));
         }
     }
 
@@ -109,7 +139,7 @@ final class Submission {
             started = true;
             return followed;
         } catch (RondoException | IllegalPlan e) {
-            throw new IOException(e.getMessage(), e);
+            throw new Refusals.Refused(e);
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e.getCause());
         } finally {
@@ -133,12 +163,13 @@ final class Submission {
     private Engine.PreparedJob prepare(StagedJob job, String loan) throws IOException {
         JobClassPath.Jars jars = classPath.staged();
         try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
-            Program program = LoadedProgram.instantiate(
-                    LoadedProgram.asProgram(
-                            LoadedProgram.find("io.rondo.mapreduce.program.HadoopProgram", List.of(), loader)),
-                    List.of());
             JobRequest plain = JobRequest.of(
-                    new LoadedProgram(program, loader), job.arguments(), List.of(), Map.of(), settings(), false);
+                    new LoadedProgram(new HadoopProgram(), loader),
+                    job.arguments(),
+                    List.of(),
+                    Map.of(),
+                    settings(),
+                    false);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
             for (String key : List.of(MRJobConfig.MAP_MAX_ATTEMPTS, MRJobConfig.REDUCE_MAX_ATTEMPTS)) {
@@ -164,18 +195,14 @@ final class Submission {
     /** Rondo's settings, and those of Hadoop that mean the same where the site or the job has set them. */
     private Settings settings() {
         Map<String, String> all = new HashMap<>(Sessions.settings(conf).given());
+        OF_PROGRAMS.forEach(key -> all.remove(key.key()));
         String queue = conf.getTrimmed(MRJobConfig.QUEUE_NAME, "");
         if (!queue.isEmpty() && !queue.equals(DEFAULT_QUEUE)) {
-            all.putIfAbsent(SettingKey.QUEUE.key(), queue);
+            all.put(SettingKey.QUEUE.key(), queue);
         }
         if (!isDefault(conf, MRJobConfig.TASK_TIMEOUT)) {
             all.putIfAbsent(
                     SettingKey.TASK_TIMEOUT.key(), Math.max(0, conf.getLong(MRJobConfig.TASK_TIMEOUT, 0)) + "ms");
-        }
-        boolean reduces = conf.getInt(MRJobConfig.NUM_REDUCES, 1) > 0;
-        if (!conf.getBoolean(MRJobConfig.MAP_SPECULATIVE, true)
-                || (reduces && !conf.getBoolean(MRJobConfig.REDUCE_SPECULATIVE, true))) {
-            all.put(SettingKey.SPECULATION.key(), "false");
         }
         return Settings.of(all);
     }

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The one log of this process, behind SLF4J. Commands write warnings to standard error. Daemons write more, and take
@@ -23,6 +24,7 @@ public final class ProcessLog {
 
     private static volatile LogLevels levels = LogLevels.DEFAULTS;
     private static volatile BooleanSupplier inTask = () -> false;
+    private static volatile Predicate<LogEvent> diversion = event -> false;
 
     /** Null unless this process is a daemon. */
     private static volatile LineWriter daemon;
@@ -96,6 +98,11 @@ public final class ProcessLog {
         inTask = test;
     }
 
+    /** Offers all further events to a printer, which returns whether it has dealt with one. */
+    public static void divert(Predicate<LogEvent> printer) {
+        diversion = printer;
+    }
+
     /** The level of one logger. Asking is cheap, and follows changes of the setting. */
     public static final class Threshold {
         private final String logger;
@@ -122,6 +129,9 @@ public final class ProcessLog {
 
     /** Writes an event that its logger's {@link Threshold} admits. */
     public static void write(LogEvent event) {
+        if (diversion.test(event)) {
+            return;
+        }
         LineWriter ofDaemon = daemon;
         if (!LogLevels.isOfEngine(event.logger()) && (ofDaemon == null || inTask.getAsBoolean())) {
             System.err.print(event.inFull(OffsetDateTime.now(ZoneId.systemDefault())));

@@ -1,0 +1,107 @@
+package io.rondo.cli;
+
+import io.rondo.api.Program;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.integration.Integrations;
+import io.rondo.client.Workflow;
+import io.rondo.client.engine.MainLauncher;
+import io.rondo.command.Command.UsageException;
+import io.rondo.engine.planner.MainMethods;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.commons.cli.CommandLine;
+
+/** The part of {@code bin/submit} for a main class that is no program of Rondo, and is run as by {@code hadoop jar}. */
+final class HadoopMain {
+    /** By name, so that no jar of Hadoop is opened for a program of Rondo. */
+    private static final String LAUNCHER = "io.rondo.mapreduce.launch.HadoopLauncher";
+
+    private static final String OWN_OUTPUT = "Its output format decides what happens to an existing output.";
+    private static final String OWN_INPUT = "Its input format decides what is read, and how.";
+
+    /** Options and settings that have no meaning for such a class, with what to do instead. */
+    private static final Map<String, String> OPTIONS = new TreeMap<>(Map.of(
+            "overwrite", "Remove the output first.",
+            "append", OWN_OUTPUT,
+            "overwrite-partitions", OWN_OUTPUT,
+            "rejects", OWN_INPUT,
+            "max-rejects", OWN_INPUT,
+            "incremental", OWN_INPUT,
+            "changed-files", OWN_INPUT,
+            "explain", "Its jobs are known only when it runs.",
+            "detach", "It runs in this process. On a cluster, the jobs that it does not wait for go on without it.",
+            "json", "Standard output is its own. On a cluster, bin/jobs --json show JOB describes each job."));
+
+    private static final Map<SettingKey, String> SETTINGS = new TreeMap<>(Map.of(
+            SettingKey.REDUCERS, "Set mapreduce.job.reduces.",
+            SettingKey.SPLIT_SIZE, "Set mapreduce.input.fileinputformat.split.maxsize and .minsize.",
+            SettingKey.OUTPUT_COMPRESSION, "Set mapreduce.output.fileoutputformat.compress.",
+            SettingKey.INPUT_COMPRESSION, OWN_INPUT,
+            SettingKey.CSV, OWN_INPUT,
+            SettingKey.REJECTS, OWN_INPUT,
+            SettingKey.MAX_REJECTS, OWN_INPUT,
+            SettingKey.INCREMENTAL, OWN_INPUT,
+            SettingKey.CHANGED_FILES, OWN_INPUT));
+
+    private HadoopMain() {}
+
+    /**
+     * Empty for a program or a workflow, and for a class that cannot be run at all. Runs no code of the class.
+     *
+     * @param classPath the jar, then the libraries
+     * @param loader of that class path, as a program would have it
+     */
+    static Optional<MainLauncher.Main> find(String className, List<Path> classPath, ClassLoader loader)
+            throws IOException {
+        if (classPath.isEmpty() || !mayBeMain(className, loader)) {
+            return Optional.empty();
+        }
+        MainLauncher launcher;
+        try {
+            ClassLoader all = Integrations.installed().extend(HadoopMain.class.getClassLoader());
+            launcher = Class.forName(LAUNCHER, true, all)
+                    .asSubclass(MainLauncher.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException notInstalled) {
+            return Optional.empty();
+        }
+        return launcher.load(classPath.get(0), classPath.subList(1, classPath.size()), className);
+    }
+
+    private static boolean mayBeMain(String className, ClassLoader loader) {
+        try {
+            Class<?> type = Class.forName(className, false, loader);
+            return !Program.class.isAssignableFrom(type)
+                    && !Workflow.class.isAssignableFrom(type)
+                    && MainMethods.of(type).isPresent();
+        } catch (ClassNotFoundException | LinkageError e) {
+            return true; // it, or a class that it needs, may be in the jar's lib/ or classes/
+        }
+    }
+
+    static void checkOptions(CommandLine line, String className) {
+        OPTIONS.forEach((option, advice) -> {
+            if (line.hasOption(option)) {
+                throw refusal("--" + option, className, advice);
+            }
+        });
+        for (String setting : line.hasOption("D") ? line.getOptionValues("D") : new String[0]) {
+            SETTINGS.forEach((key, advice) -> {
+                if (setting.startsWith(key.key() + "=")) {
+                    throw refusal(key.key(), className, advice);
+                }
+            });
+        }
+    }
+
+    private static UsageException refusal(String what, String className, String advice) {
+        return new UsageException(
+                what + " is for Rondo's programs, and " + className + " is run as a main class of Hadoop. " + advice,
+                null);
+    }
+}
