@@ -1,5 +1,8 @@
 package io.rondo.mapreduce.streaming;
 
+import org.apache.hadoop.mapreduce.MRJobConfig;
+import org.apache.hadoop.yarn.util.Apps;
+import java.io.File;
 import io.rondo.plan.pipe.RunningCommand;
 import io.rondo.plan.pipe.TaskCommand;
 import java.io.DataInput;
@@ -116,7 +119,7 @@ final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCl
                 .toList();
     }
 
-    /** All settings, also by their deprecated names, such as {@code map_input_file}; then those of {@code -cmdenv}. */
+    /** All settings, also by their deprecated names, such as {@code map_input_file}; then the task's variables, and those of {@code -cmdenv}. */
     private Map<String, String> environment() {
         Configuration all = new Configuration(conf);
         all.setDeprecatedProperties();
@@ -130,6 +133,10 @@ final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCl
                         limit >= 0 && value.length() > limit ? value.substring(0, limit) : value);
             }
         }
+        Map<String, String> ofTask = new HashMap<>();
+        String property = conf.getBoolean(MRJobConfig.TASK_ISMAP, true) ? MRJobConfig.MAP_ENV : MRJobConfig.REDUCE_ENV;
+        Apps.setEnvFromInputProperty(ofTask, property, conf.get("mapred.child.env"), conf, File.pathSeparator);
+        variables.putAll(ofTask);
         for (String given : conf.get("stream.addenvironment", "").split(" ", -1)) {
             int equals = given.indexOf('=');
             if (equals > 0) {

@@ -1,0 +1,187 @@
+package io.rondo.tests.processes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.rondo.base.config.Settings;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.ProcessCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.io.SequenceFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs Hadoop's own programs by their command lines, on its local runner and by the class of {@code bin/submit}. */
+class HadoopExamplesTest {
+    private static final String TEXT = "org.apache.hadoop.io.Text";
+
+    /**
+     * {@code @NAME} is a directory. A program's last argument of this kind is its output, and later
+     * programs read what Hadoop has written there. After a question mark, the output is random or tells the time.
+     * Left out are sudoku, which runs no job, and dbcount, which needs HSQLDB.
+     */
+    private static final List<String> ALL = List.of(
+            "wordcount @text @counts",
+            "wordmean @text @mean",
+            "wordmedian @text @median",
+            "wordstandarddeviation @text @deviation",
+            "aggregatewordcount @text @aggregated 2 textinputformat",
+            "aggregatewordhist @text @histogram 1 textinputformat",
+            "multifilewc @text @combined",
+            "grep @text @found w1[0-9]*",
+            "secondarysort @numbers @pairs",
+            "teragen -Dmapreduce.job.maps=1 2000 @rows",
+            "terasort -Dmapreduce.job.reduces=3 @rows @ordered",
+            "teravalidate @ordered @validated",
+            "?randomwriter -Dmapreduce.randomwriter.totalbytes=50000 -Dmapreduce.randomwriter.bytespermap=50000 @bytes",
+            "?randomtextwriter -Dmapreduce.randomtextwriter.totalbytes=9000 -Dmapreduce.randomtextwriter.bytespermap=9000 @words",
+            "sort -r 2 -outKey " + TEXT + " -outValue " + TEXT + " @words @sorted",
+            "join -r 2 -outKey " + TEXT + " @sorted @sorted @joined",
+            "pi 3 1000",
+            "?bbp 1 40 2 @digits",
+            "?distbbp 8 1 1 m 2 @remote @local",
+            "pentomino @solutions -depth 1 -width 3 -height 30",
+            "distcp -m 1 @text @copy");
+
+    /** Results, the counters of records that do not depend on a combiner, and the programs' own counters. */
+    private static final Pattern COMPARED = Pattern.compile("(Estimated value|The (mean|median|standard deviation) is).*"
+            + "|\\s+(Map (input|output) records|Reduce (input groups|output records)|CHECKSUM|(Files|Bytes) Copied)=[1-9].*");
+
+    @TempDir
+    Path directory;
+
+    private record Outcome(List<String> printed, Map<String, List<String>> files) {}
+
+    private record Way(String name, List<String> command) {}
+
+    @Test
+    @Tag("process")
+    void wordCountOnACluster() throws Exception {
+        onCluster(ALL.subList(0, 1), false);
+    }
+
+    /** The property {@code rondo.examples} chooses programs by a regular expression. */
+    @Test
+    @Tag("faults")
+    void allProgramsWithAndWithoutACluster() throws Exception {
+        Pattern chosen = Pattern.compile(System.getProperty("rondo.examples", ""));
+        onCluster(ALL.stream().filter(chosen.asPredicate()).toList(), true);
+    }
+
+    private void onCluster(List<String> programs, boolean embeddedToo) throws Exception {
+        write("text", IntStream.range(0, 200).mapToObj(i -> "w" + i * i % 23 + " word" + i % 7));
+        write("numbers", IntStream.range(0, 200).mapToObj(i -> i % 7 + " " + (50 - i * i % 101)));
+        Settings settings = Settings.of(Map.of("rondo.task-heap", "256m"));
+        try (ProcessCluster cluster =
+                ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings))) {
+            List<Way> ways = new ArrayList<>();
+            ways.add(new Way("on-cluster", List.of("io.rondo.cli.SubmitCommand", "--cluster", cluster.addresses())));
+            if (embeddedToo) {
+                ways.add(new Way("embedded", List.of("io.rondo.cli.SubmitCommand")));
+            }
+            for (String program : programs) {
+                Outcome expected = run(new Way("hadoop", List.of("org.apache.hadoop.util.RunJar")), program);
+                for (Way way : ways) {
+                    assertEquals(expected, run(way, program), program + ", " + way.name());
+                }
+            }
+        }
+    }
+
+    private void write(String name, Stream<String> lines) throws IOException {
+        Files.write(Files.createDirectories(directory.resolve("hadoop").resolve(name)).resolve("file"), lines.toList());
+    }
+
+    private Outcome run(Way way, String program) throws Exception {
+        Path own = Files.createDirectories(directory.resolve(way.name()));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx512m",
+                "-Djava.io.tmpdir=" + own,
+                "-Dhadoop.tmp.dir=" + own,
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(way.command());
+        List<String> words = List.of(program.replaceFirst("^\\?", "").split(" "));
+        String main = words.get(0).equals("distcp") ? "org.apache.hadoop.tools.DistCp" : words.get(0);
+        command.add(jarOf(main.contains(".") ? main : "org.apache.hadoop.examples.ExampleDriver"));
+        command.add(main);
+        List<String> places = words.stream().filter(word -> word.startsWith("@")).toList();
+        Path output = null;
+        for (String word : words.subList(1, words.size())) {
+            if (word.startsWith("@")) {
+                boolean written = word.equals(places.get(places.size() - 1)) || word.equals("@remote");
+                Path place = (written ? own : directory.resolve("hadoop")).resolve(word.substring(1));
+                output = written ? place : output;
+                command.add(word.equals("@local") ? place.toString() : "file:" + place);
+            } else {
+                command.add(word);
+            }
+        }
+        Path log = own.resolve("log");
+        Process process = new ProcessBuilder(command)
+                .directory(own.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertEquals(0, process.waitFor(), way.name() + ", " + program + ": " + Files.readString(log));
+        } finally {
+            process.destroyForcibly();
+        }
+        if (program.startsWith("?")) {
+            assertFalse(records(output).isEmpty());
+            return new Outcome(List.of(), Map.of());
+        }
+        // The local runner also prints the counters of each task.
+        String printed = Files.readString(log).replaceAll("Final Counters for .*\\n(\\t.*\\n)*", "");
+        return new Outcome(
+                printed.lines().filter(COMPARED.asMatchPredicate()).toList(),
+                output == null ? Map.of() : records(output));
+    }
+
+    private static String jarOf(String name) throws Exception {
+        return Path.of(Class.forName(name).getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    }
+
+    private static Map<String, List<String>> records(Path output) throws IOException {
+        Map<String, List<String>> records = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(output)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!file.getFileName().toString().matches("[._].*")) {
+                    records.put(output.relativize(file).toString(), recordsOf(file).stream().sorted().toList());
+                }
+            }
+        }
+        return records;
+    }
+
+    private static List<String> recordsOf(Path file) throws IOException {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        if (!text.startsWith("SEQ")) {
+            return text.lines().toList();
+        }
+        List<String> records = new ArrayList<>();
+        try (SequenceFile.Reader reader = new SequenceFile.Reader(
+                new Configuration(), SequenceFile.Reader.file(new org.apache.hadoop.fs.Path(file.toUri())))) {
+            for (Object key; (key = reader.next((Object) null)) != null; ) {
+                records.add(key + "\t" + reader.getCurrentValue((Object) null));
+            }
+        }
+        return records;
+    }
+}
