@@ -48,7 +48,9 @@ class ExamplesTest {
             int step = file;
             Files.write(
                     input.resolve("f" + file),
-                    IntStream.range(0, 200).mapToObj(i -> "w" + i * i % 23 + " grüße" + i % step).toList());
+                    IntStream.range(0, 200)
+                            .mapToObj(i -> "w" + i * i % 23 + " grüße" + i % step)
+                            .toList());
         }
         text = input.toString();
     }
@@ -78,12 +80,18 @@ class ExamplesTest {
     @Test
     @Tag("exhaustive")
     void tera() throws Exception {
-        String rows = SameAsHadoop.tool(directory, TeraGen::new, "2000", "OUT").output().toString();
+        String rows = SameAsHadoop.tool(directory, TeraGen::new, "2000", "OUT")
+                .output()
+                .toString();
         String sorted = SameAsHadoop.tool(directory, TeraSort::new, "-Dmapreduce.job.reduces=3", rows, "OUT")
                 .output()
                 .toString();
 
-        assertEquals(1, SameAsHadoop.tool(directory, TeraValidate::new, sorted, "OUT").lines().size());
+        assertEquals(
+                1,
+                SameAsHadoop.tool(directory, TeraValidate::new, sorted, "OUT")
+                        .lines()
+                        .size());
     }
 
     @Test
@@ -104,7 +112,8 @@ class ExamplesTest {
         String type = Text.class.getName();
 
         SameAsHadoop.tool(directory, Sort::new, "-r", "2", bytes, "OUT");
-        String sorted = SameAsHadoop.tool(directory, Sort::new, "-r", "2", "-outKey", type, "-outValue", type, words, "OUT")
+        String sorted = SameAsHadoop.tool(
+                        directory, Sort::new, "-r", "2", "-outKey", type, "-outValue", type, words, "OUT")
                 .output()
                 .toString();
         SameAsHadoop.tool(directory, Join::new, "-r", "2", "-outKey", type, sorted, sorted, "OUT");
@@ -137,7 +146,8 @@ class ExamplesTest {
         Files.writeString(Files.createDirectory(Path.of(text, "inner")).resolve("file"), "deep\n");
 
         SameAsHadoop.check(directory, (conf, out) -> {
-            assertEquals(0, ToolRunner.run(conf, new DistCp(conf, null), new String[] {"-m", "1", text, out.toString()}));
+            assertEquals(
+                    0, ToolRunner.run(conf, new DistCp(conf, null), new String[] {"-m", "1", text, out.toString()}));
         });
     }
 }

@@ -53,6 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What mappers and reducers find around them. */
+@SuppressWarnings("SameNameButDifferent") // mappers and reducers each have a Context
 class TasksTest {
     private static final String GROUP = "grüppe.".repeat(18);
 
@@ -229,7 +230,8 @@ class TasksTest {
             out.putNextEntry(new ZipEntry("inner/file"));
             out.write("unpacked".getBytes(StandardCharsets.UTF_8));
         }
-        job.addCacheFile(URI.create(Files.writeString(directory.resolve("side"), "cached").toUri() + "#test-link"));
+        job.addCacheFile(URI.create(
+                Files.writeString(directory.resolve("side"), "cached").toUri() + "#test-link"));
         job.addCacheArchive(URI.create(zip.toUri() + "#test-archive"));
         job.getCredentials().addSecretKey(new Text("key"), "secret".getBytes(StandardCharsets.UTF_8));
     }
@@ -254,7 +256,8 @@ class TasksTest {
         @Override
         public void run(Context context) throws IOException, InterruptedException {
             Files.createFile(Path.of("only-mine"));
-            String seen = ++tasks + " " + System.getProperty("test.option") + " " + Files.readString(Path.of("test-link"));
+            String seen =
+                    ++tasks + " " + System.getProperty("test.option") + " " + Files.readString(Path.of("test-link"));
             context.write(new Text("seen"), new Text(seen));
         }
     }
@@ -284,7 +287,8 @@ class TasksTest {
         }
 
         @Override
-        protected void reduce(Text key, Iterable<Text> values, Context context) throws IOException, InterruptedException {
+        protected void reduce(Text key, Iterable<Text> values, Context context)
+                throws IOException, InterruptedException {
             for (Text value : values) {
                 outputs.write(key, value, "by/" + value + "/part");
                 outputs.write("all", key, value);
@@ -302,7 +306,8 @@ class TasksTest {
         SameAsHadoop.job(directory, (job, out) -> {
             setUp(job, Mapper.class, 2, out);
             MultipleInputs.addInputPath(job, path(input.resolve("a")), TextInputFormat.class, Fields.class);
-            MultipleInputs.addInputPath(job, path(input.resolve("b")), KeyValueTextInputFormat.class, InverseMapper.class);
+            MultipleInputs.addInputPath(
+                    job, path(input.resolve("b")), KeyValueTextInputFormat.class, InverseMapper.class);
             job.setReducerClass(ByValue.class);
             LazyOutputFormat.setOutputFormatClass(job, TextOutputFormat.class);
             MultipleOutputs.addNamedOutput(job, "all", SequenceFileOutputFormat.class, Text.class, Text.class);
@@ -314,7 +319,9 @@ class TasksTest {
     @ValueSource(ints = {0, 2})
     @Tag("exhaustive")
     void mappersWithThreadsOfTheirOwn(int reducers) throws Exception {
-        Files.write(input.resolve("c"), IntStream.range(0, 5000).mapToObj(i -> i % 70 + "\t" + i).toList());
+        Files.write(
+                input.resolve("c"),
+                IntStream.range(0, 5000).mapToObj(i -> i % 70 + "\t" + i).toList());
         SameAsHadoop.job(directory, (job, out) -> {
             setUp(job, MultithreadedMapper.class, reducers, out);
             MultithreadedMapper.setMapperClass(job, Fields.class);
@@ -343,7 +350,11 @@ class TasksTest {
                 })
                 .output();
 
-        assertEquals(5, SameAsHadoop.job(directory, (job, out) -> setUp(job, Fields.class, 1, out)).lines().size());
+        assertEquals(
+                5,
+                SameAsHadoop.job(directory, (job, out) -> setUp(job, Fields.class, 1, out))
+                        .lines()
+                        .size());
     }
 
     static final class OldApi extends MapReduceBase

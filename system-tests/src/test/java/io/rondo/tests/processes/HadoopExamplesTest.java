@@ -56,8 +56,9 @@ class HadoopExamplesTest {
             "distcp -m 1 @text @copy");
 
     /** Results, the counters of records that do not depend on a combiner, and the programs' own counters. */
-    private static final Pattern COMPARED = Pattern.compile("(Estimated value|The (mean|median|standard deviation) is).*"
-            + "|\\s+(Map (input|output) records|Reduce (input groups|output records)|CHECKSUM|(Files|Bytes) Copied)=[1-9].*");
+    private static final Pattern COMPARED = Pattern.compile(
+            "(Estimated value|The (mean|median|standard deviation) is).*"
+                    + "|\\s+(Map (input|output) records|Reduce (input groups|output records)|CHECKSUM|(Files|Bytes) Copied)=[1-9].*");
 
     @TempDir
     Path directory;
@@ -101,7 +102,10 @@ class HadoopExamplesTest {
     }
 
     private void write(String name, Stream<String> lines) throws IOException {
-        Files.write(Files.createDirectories(directory.resolve("hadoop").resolve(name)).resolve("file"), lines.toList());
+        Files.write(
+                Files.createDirectories(directory.resolve("hadoop").resolve(name))
+                        .resolve("file"),
+                lines.toList());
     }
 
     private Outcome run(Way way, String program) throws Exception {
@@ -120,7 +124,8 @@ class HadoopExamplesTest {
         String main = words.get(0).equals("distcp") ? "org.apache.hadoop.tools.DistCp" : words.get(0);
         command.add(jarOf(main.contains(".") ? main : "org.apache.hadoop.examples.ExampleDriver"));
         command.add(main);
-        List<String> places = words.stream().filter(word -> word.startsWith("@")).toList();
+        List<String> places =
+                words.stream().filter(word -> word.startsWith("@")).toList();
         Path output = null;
         for (String word : words.subList(1, words.size())) {
             if (word.startsWith("@")) {
@@ -155,7 +160,12 @@ class HadoopExamplesTest {
     }
 
     private static String jarOf(String name) throws Exception {
-        return Path.of(Class.forName(name).getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+        return Path.of(Class.forName(name)
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .toString();
     }
 
     private static Map<String, List<String>> records(Path output) throws IOException {
@@ -163,7 +173,9 @@ class HadoopExamplesTest {
         try (Stream<Path> files = Files.walk(output)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (!file.getFileName().toString().matches("[._].*")) {
-                    records.put(output.relativize(file).toString(), recordsOf(file).stream().sorted().toList());
+                    records.put(
+                            output.relativize(file).toString(),
+                            recordsOf(file).stream().sorted().toList());
                 }
             }
         }

@@ -18,7 +18,7 @@ public interface WorkerContext extends TaskContext {
         T open() throws IOException;
     }
 
-    /** The attempt's number, from 1. */
+    /** The attempt's number, from 0. */
     int attemptNumber();
 
     /** The job's directory on this worker, which is removed with the job. */

@@ -1,14 +1,12 @@
 package io.rondo.mapreduce.streaming;
 
-import org.apache.hadoop.mapreduce.MRJobConfig;
-import org.apache.hadoop.yarn.util.Apps;
-import java.io.File;
 import io.rondo.plan.pipe.RunningCommand;
 import io.rondo.plan.pipe.TaskCommand;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -24,6 +22,7 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapred.OutputCollector;
 import org.apache.hadoop.mapred.Reporter;
+import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.streaming.PipeMapper;
 import org.apache.hadoop.streaming.io.InputWriter;
 import org.apache.hadoop.streaming.io.KeyOnlyTextOutputReader;
@@ -31,6 +30,7 @@ import org.apache.hadoop.streaming.io.OutputReader;
 import org.apache.hadoop.streaming.io.TextInputWriter;
 import org.apache.hadoop.streaming.io.TextOutputReader;
 import org.apache.hadoop.util.ReflectionUtils;
+import org.apache.hadoop.yarn.util.Apps;
 
 /** One run of a mapper's, combiner's or reducer's command, as the settings {@code stream.*} describe it. */
 final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCloseable {

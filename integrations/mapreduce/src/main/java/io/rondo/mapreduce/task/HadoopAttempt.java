@@ -53,6 +53,7 @@ final class HadoopAttempt {
     OutputFormat<Object, Object> outputFormat;
 
     OutputCommitter committer;
+    private boolean aborting;
 
     interface Loop {
         void run(HadoopAttempt attempt) throws Exception;
@@ -62,8 +63,7 @@ final class HadoopAttempt {
         this.job = job;
         this.context = (WorkerContext) context;
         this.conf = job.conf();
-        // Hadoop numbers attempts from 0.
-        this.id = new TaskAttemptID(new TaskID(job.id(), type, index), this.context.attemptNumber() - 1);
+        this.id = new TaskAttemptID(new TaskID(job.id(), type, index), this.context.attemptNumber());
         String file = job.confFile().toString();
         this.task = type == TaskType.MAP
                 ? new MapTask(file, id, index, null, 1)
@@ -122,7 +122,9 @@ final class HadoopAttempt {
         TaskAttemptContext hadoop = new TaskAttemptContextImpl(conf, id) {
             @Override
             public void progress() {
-                reporter.progress();
+                if (!aborting) { // it throws for a killed attempt
+                    reporter.progress();
+                }
             }
 
             @Override
@@ -180,6 +182,7 @@ final class HadoopAttempt {
 
     /** A killed attempt is interrupted, which would keep its committer from cleaning up. */
     private void abort(TaskAttemptContext hadoop) {
+        aborting = true;
         boolean interrupted = Thread.interrupted();
         try {
             committer.abortTask(hadoop);

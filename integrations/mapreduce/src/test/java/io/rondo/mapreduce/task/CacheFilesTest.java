@@ -41,8 +41,8 @@ class CacheFilesTest {
         try (var out = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(archive)))) {
             for (String text : entries) {
                 String[] parts = text.split(">", -1);
-                TarArchiveEntry entry =
-                        new TarArchiveEntry(parts[0], parts.length > 1 ? TarConstants.LF_SYMLINK : TarConstants.LF_NORMAL);
+                TarArchiveEntry entry = new TarArchiveEntry(
+                        parts[0], parts.length > 1 ? TarConstants.LF_SYMLINK : TarConstants.LF_NORMAL);
                 entry.setLinkName(parts.length > 1 ? parts[1] : "");
                 out.putArchiveEntry(entry);
                 out.closeArchiveEntry();
@@ -55,7 +55,8 @@ class CacheFilesTest {
 
     @Test
     void anArchiveKeepsItsLinksAndItsFilesCanBeRun() throws IOException {
-        assertTrue(Files.isExecutable(unpack("bin/python>python3", "./bin/python3").resolve("bin/python")));
+        assertTrue(
+                Files.isExecutable(unpack("bin/python>python3", "./bin/python3").resolve("bin/python")));
     }
 
     @Test
