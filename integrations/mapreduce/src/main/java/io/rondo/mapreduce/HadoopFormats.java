@@ -2,9 +2,16 @@ package io.rondo.mapreduce;
 
 import io.rondo.api.Input;
 import io.rondo.api.Output;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Origin;
+import io.rondo.mapreduce.commit.FormatSink;
+import io.rondo.mapreduce.format.FormatSetup;
+import io.rondo.mapreduce.format.FormatSource;
 import io.rondo.mapreduce.sequence.SequenceInput;
 import io.rondo.mapreduce.sequence.SequenceOutput;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Hadoop's formats, for a plan to read and write.
@@ -40,5 +47,46 @@ public final class HadoopFormats {
      */
     public static <K, V> Output<K, V> saveAsSequenceFile(String path, Class<K> keyType, Class<V> valueType) {
         return new Output<>(path, new SequenceOutput<>(keyType, valueType));
+    }
+
+    /**
+     * What one of Hadoop's input formats reads. Writables are copied; other objects are the format's own, and valid
+     * until the next record.
+     *
+     * @param path a file, a directory or a pattern; empty for a format that reads no files
+     * @param format an {@code InputFormat} of {@code org.apache.hadoop.mapreduce} or {@code org.apache.hadoop.mapred}
+     */
+    public static <K, V> Origin<K, V> hadoopFile(String path, Class<?> format, Class<K> keyType, Class<V> valueType) {
+        return hadoopFile(path, format, keyType, valueType, Map.of());
+    }
+
+    /** The same with Hadoop's settings. {@link #settingsOf} takes them from a {@code Configuration}. */
+    public static <K, V> Origin<K, V> hadoopFile(
+            String path, Class<?> format, Class<K> keyType, Class<V> valueType, Map<String, String> settings) {
+        return new FormatSource<>(new FormatSetup(path, format, settings), keyType, valueType);
+    }
+
+    /**
+     * What one of Hadoop's output formats writes, committed with the job's other outputs. The job does not speculate.
+     *
+     * @param path the directory. The state of the commit is kept beside it, also if the format writes elsewhere.
+     * @param format an {@code OutputFormat} of {@code org.apache.hadoop.mapreduce} or {@code org.apache.hadoop.mapred}
+     */
+    public static <K, V> Destination<K, V> saveAsHadoopFile(
+            String path, Class<?> format, Class<K> keyType, Class<V> valueType) {
+        return saveAsHadoopFile(path, format, keyType, valueType, Map.of());
+    }
+
+    /** The same with Hadoop's settings. {@link #settingsOf} takes them from a {@code Configuration}. */
+    public static <K, V> Destination<K, V> saveAsHadoopFile(
+            String path, Class<?> format, Class<K> keyType, Class<V> valueType, Map<String, String> settings) {
+        return new FormatSink<>(new FormatSetup(path, format, settings), keyType, valueType);
+    }
+
+    /** The settings in one of Hadoop's {@code Configuration}s. */
+    public static Map<String, String> settingsOf(Iterable<Map.Entry<String, String>> configuration) {
+        Map<String, String> settings = new HashMap<>();
+        configuration.forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
+        return settings;
     }
 }

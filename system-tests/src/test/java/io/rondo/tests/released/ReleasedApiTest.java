@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
     /** What users import. The types that these expose are listed too. */
     private static final Pattern PUBLIC = Pattern.compile("io\\.rondo\\.(api\\..*"
-            + "|(client|formats|formats\\.row|iceberg|jdbc|minicluster|minicluster\\.junit|testing\\.driver)\\.[A-Z].*"
+            + "|(client|formats|formats\\.row|iceberg|jdbc|mapreduce|minicluster|minicluster\\.junit|testing\\.driver)\\.[A-Z].*"
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
     /** Seams between Rondo's own modules. */

@@ -18,6 +18,7 @@ import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.OutputPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.Participant;
+import io.rondo.plan.io.PathConnector;
 import io.rondo.plan.reject.RejectLines;
 import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.stage.JobSizes;
@@ -285,10 +286,18 @@ public final class JobPlanner {
     /** The program's own settings take precedence over those of the submitter. */
     private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
         Map<String, String> settings = new TreeMap<>(given);
-        if (!plan.speculation()) {
+        if (!plan.speculation() || !connectors(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");
         }
         return settings;
+    }
+
+    private static Stream<PathConnector> connectors(JobPlan plan) {
+        return Stream.<Object>concat(
+                        plan.inputs().stream().map(InputPlan::origin),
+                        plan.outputs().stream().map(OutputPlan::destination))
+                .filter(PathConnector.class::isInstance)
+                .map(PathConnector.class::cast);
     }
 
     /** Tasks open side files by their names, so these must differ. */
@@ -384,6 +393,10 @@ public final class JobPlanner {
         List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::uri), positions.stream())
                 .toList();
         OutputLocations.requireSeparate(directories);
+        connectors(plan)
+                .map(PathConnector::path)
+                .filter(path -> !path.isEmpty())
+                .forEach(paths::uri);
         if (checksOutputs) {
             directories.forEach(this::requireOutputStorage);
         }

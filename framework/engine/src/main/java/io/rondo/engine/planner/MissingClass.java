@@ -40,6 +40,11 @@ public final class MissingClass {
 
     private static Optional<String> mismatch(Throwable e) {
         if (e instanceof NoClassDefFoundError) {
+            if (isMissing(e) && missingName(e).equals("io.rondo.mapreduce.HadoopFormats")) {
+                return Optional.of(
+                        "HadoopFormats is not available here: it needs io.rondo:rondo-mapreduce, and does not"
+                                + " run on Spark. Run the program with bin/submit.");
+            }
             return isMissing(e) && missingName(e).matches(OF_RONDO)
                     ? lacks("class " + missingName(e))
                     : Optional.empty();

@@ -66,6 +66,13 @@ public final class CommitPlan {
         }
     }
 
+    /** What the first call of {@link #of} would choose now. Nothing is written. */
+    static CommitPlan chosenFor(StagedJob job) throws IOException, InterruptedException {
+        CommitPlan plan = new CommitPlan(new Properties());
+        plan.choose(job.conf(), job.id());
+        return plan;
+    }
+
     private void choose(JobConf conf, JobID job) throws IOException, InterruptedException {
         Class<?> format = Committers.format(conf);
         OutputCommitter committer = Committers.ofJob(new JobConf(conf), job);

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
@@ -22,12 +23,28 @@ import org.apache.hadoop.mapreduce.split.SplitMetaInfoReader;
  * The files do not change once the job is submitted. Methods that read them throw {@link UncheckedIOException}.
  *
  * @param id Hadoop's id of the job, which is chosen before Rondo's
+ * @param given the configuration of a job that has no {@code job.xml}, such as a sink of a Rondo program
  */
-public record StagedJob(Path directory, JobID id) {
+public record StagedJob(Path directory, JobID id, Optional<JobConf> given) {
     private static final int MAX_REMEMBERED = 8;
 
     /** Parsing a job's configuration takes longer than a small task does. The latest used comes last. */
     private static final Map<StagedJob, JobConf> PARSED = new LinkedHashMap<>(MAX_REMEMBERED, 1, true);
+
+    public StagedJob(Path directory, JobID id) {
+        this(directory, id, Optional.empty());
+    }
+
+    /** Each step of a commit is given a configuration of its own, for the same job. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StagedJob job && directory.equals(job.directory) && id.equals(job.id);
+    }
+
+    @Override
+    public int hashCode() {
+        return directory.hashCode();
+    }
 
     /** The job that a program's {@link #arguments} name. In a task, its paths have that task's rights from now on. */
     public static StagedJob of(Args args) {
@@ -53,7 +70,7 @@ public record StagedJob(Path directory, JobID id) {
 
     /** A copy of the job's configuration, which loads classes with this thread's context class loader. */
     public JobConf conf() {
-        JobConf conf = new JobConf(parsed());
+        JobConf conf = new JobConf(given.orElseGet(this::parsed));
         conf.setClassLoader(Thread.currentThread().getContextClassLoader());
         return conf;
     }

@@ -23,8 +23,10 @@ public final class LoopbackYarn {
         int exitCode;
         try (MiniMRYarnCluster cluster = start(conf)) {
             Path site = Files.createDirectories(temporary.resolve("yarn-conf"));
-            try (OutputStream out = Files.newOutputStream(site.resolve("mapred-site.xml"))) {
-                cluster.getConfig().writeXml(out);
+            for (String name : List.of("core-site.xml", "mapred-site.xml", "yarn-site.xml")) {
+                try (OutputStream out = Files.newOutputStream(site.resolve(name))) {
+                    cluster.getConfig().writeXml(out); // the defaults of each part hide the files before them
+                }
             }
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),

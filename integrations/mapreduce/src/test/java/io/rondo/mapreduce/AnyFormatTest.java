@@ -1,0 +1,97 @@
+package io.rondo.mapreduce;
+
+import static io.rondo.mapreduce.SequenceFilesTest.assertRefused;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.api.Program;
+import io.rondo.api.local.LocalJobRunner;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.hadoop.io.Text;
+import org.apache.hadoop.mapreduce.lib.input.KeyValueTextInputFormat;
+import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Input and output formats of both of Hadoop's APIs in Rondo's programs. */
+class AnyFormatTest {
+    @TempDir
+    Path directory;
+
+    private String in;
+    private String out;
+
+    @BeforeEach
+    void writeInput() throws IOException {
+        in = Files.writeString(directory.resolve("a, b"), "b\t2\na\t1\nc\t3\n").toString();
+        out = directory.resolve("o t").toString();
+    }
+
+    private static List<String> names(File folder) {
+        return Stream.of(folder.list())
+                .filter(name -> !name.endsWith(".crc"))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothApisReadAndWrite(boolean newApi) throws Exception {
+        Class<?> reading =
+                newApi ? KeyValueTextInputFormat.class : org.apache.hadoop.mapred.KeyValueTextInputFormat.class;
+        Class<?> writing = newApi ? TextOutputFormat.class : org.apache.hadoop.mapred.TextOutputFormat.class;
+        Program sort = (plan, args) -> plan.read(HadoopFormats.hadoopFile(in, reading, String.class, Text.class))
+                .sorted()
+                .write(HadoopFormats.saveAsHadoopFile(
+                        out, writing, String.class, Text.class, Map.of(TextOutputFormat.SEPARATOR, "=")));
+
+        LocalJobRunner.run(sort, 1);
+
+        String part = newApi ? "part-r-00000" : "part-00000";
+        assertEquals(List.of("_SUCCESS", part), names(new File(out)));
+        assertEquals("a=1\nb=2\nc=3\n", Files.readString(Path.of(out, part)));
+        assertEquals(List.of("a, b", "o t"), names(directory.toFile()));
+        assertRefused("already exists", () -> LocalJobRunner.run(sort, 1));
+    }
+
+    @Test
+    void valuesCanBeKeptAndAFailureLeavesNothing() {
+        List<Text> kept = new ArrayList<>();
+        Program failing = (plan, args) -> plan.read(
+                        HadoopFormats.hadoopFile(in, KeyValueTextInputFormat.class, String.class, Text.class))
+                .filter(value -> {
+                    kept.add(value);
+                    if (kept.size() == 3) {
+                        throw new IllegalStateException("the third");
+                    }
+                    return true;
+                })
+                .write(HadoopFormats.saveAsHadoopFile(out, TextOutputFormat.class, String.class, Text.class));
+
+        assertRefused("the third", () -> LocalJobRunner.run(failing, 1));
+        assertEquals("[2, 1, 3]", kept.toString());
+        assertEquals(List.of("a, b"), names(directory.toFile()));
+    }
+
+    @Test
+    void mistakesAreNamed() {
+        assertRefused(
+                "is neither an", () -> HadoopFormats.hadoopFile(in, TextOutputFormat.class, Long.class, Long.class));
+        assertRefused(
+                "Read them with String.class",
+                () -> LocalJobRunner.run(
+                        (plan, args) -> plan.read(HadoopFormats.hadoopFile(
+                                        in, KeyValueTextInputFormat.class, Long.class, String.class))
+                                .write(io.rondo.api.Text.table("out")),
+                        1));
+    }
+}
