@@ -96,7 +96,7 @@ public final class EmbeddedEngine implements Engine {
             return Networks.inProcess();
         }
         Path directory = data.resolve("secrets/all");
-        Secrets.generate(directory, List.of("client", "worker", "storage", "master"));
+        Secrets.generate(directory, List.of("client", "worker", "task", "storage", "master"));
         return Networks.tcp("127.0.0.1", Secrets.load(directory));
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /** A minicluster in this JVM that other processes can reach over TCP, with secrets. */
 public final class ThreadCluster implements AutoCloseable {
-    private static final List<String> ROLES = List.of("client", "worker", "storage", "master");
+    private static final List<String> ROLES = List.of("client", "worker", "task", "storage", "master");
 
     private final Closer closer = new Closer();
     private final Address master;

@@ -71,7 +71,7 @@ public final class RecordedJobs extends ClientProtocolProvider {
 
     private static synchronized void note(ClientProtocol real, JobStatus status, Recording recording)
             throws IOException, InterruptedException {
-        JobID id = status.getJobID();
+        JobID id = JobID.forName(status.getJobID().toString()); // ids of the two APIs are never equal
         if (!recording.submitted().contains(id)) {
             recording.submitted().add(id);
         }

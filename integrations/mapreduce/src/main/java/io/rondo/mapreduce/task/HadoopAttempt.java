@@ -29,6 +29,7 @@ import org.apache.hadoop.mapreduce.OutputCommitter;
 import org.apache.hadoop.mapreduce.OutputFormat;
 import org.apache.hadoop.mapreduce.TaskAttemptContext;
 import org.apache.hadoop.mapreduce.TaskType;
+import org.apache.hadoop.mapreduce.counters.Limits;
 import org.apache.hadoop.util.ReflectionUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,7 @@ final class HadoopAttempt {
     OutputFormat<Object, Object> outputFormat;
 
     OutputCommitter committer;
+    JobSurroundings surroundings;
     private boolean aborting;
 
     interface Loop {
@@ -63,6 +65,7 @@ final class HadoopAttempt {
         this.job = job;
         this.context = (WorkerContext) context;
         this.conf = job.conf();
+        Limits.init(conf); // of counters; the first call in a JVM decides
         this.id = new TaskAttemptID(new TaskID(job.id(), type, index), this.context.attemptNumber());
         String file = job.confFile().toString();
         this.task = type == TaskType.MAP
@@ -80,7 +83,7 @@ final class HadoopAttempt {
         Path directory = JobSurroundings.directory(context).resolve(id.toString());
         try {
             configure(directory);
-            JobSurroundings surroundings =
+            surroundings =
                     context.ofJob(JobSurroundings.class, () -> new JobSurroundings(job, context));
             if (surroundings.ownsProcess()) {
                 setSystemProperties();

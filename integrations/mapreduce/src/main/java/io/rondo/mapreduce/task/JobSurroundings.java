@@ -1,5 +1,6 @@
 package io.rondo.mapreduce.task;
 
+import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitMetaInfo;
 import io.rondo.base.disk.Disk;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.plan.task.WorkerContext;
@@ -20,7 +21,7 @@ import org.apache.hadoop.mapreduce.security.TokenCache;
 import org.apache.hadoop.security.Credentials;
 import org.apache.hadoop.security.UserGroupInformation;
 
-/** What the attempts of a job in one process share: its credentials and its distributed cache. */
+/** What the attempts of a job in one process share: its splits, its credentials and its distributed cache. */
 final class JobSurroundings implements Closeable {
     private final Credentials credentials;
     /** Null unless the job has secrets, which the process's own user must not be given. */
@@ -28,6 +29,7 @@ final class JobSurroundings implements Closeable {
 
     private final boolean ownsProcess;
     private final Path targets;
+    private final List<TaskSplitMetaInfo> splits;
     private LocalCache cache;
     /** Finds cached files as resources, since YARN has the working directory on the class path. Null without any. */
     private URLClassLoader loader;
@@ -35,6 +37,7 @@ final class JobSurroundings implements Closeable {
     JobSurroundings(StagedJob job, WorkerContext context) throws IOException {
         JobConf conf = job.conf();
         Path directory = directory(context);
+        this.splits = job.splits();
         this.credentials = readCredentials(job, conf);
         this.user = hasSecrets(credentials) ? bearer(credentials) : null;
         this.ownsProcess =
@@ -81,6 +84,10 @@ final class JobSurroundings implements Closeable {
                 UserGroupInformation.getCurrentUser().getUserName());
         user.addCredentials(credentials);
         return user;
+    }
+
+    TaskSplitMetaInfo split(int index) {
+        return splits.get(index);
     }
 
     /** Whether the process runs nothing but this job. */

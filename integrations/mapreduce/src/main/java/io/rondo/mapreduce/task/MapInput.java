@@ -40,7 +40,7 @@ final class MapInput {
         this.attempt = attempt;
         this.reporter = attempt.reporter;
         this.split =
-                readSplit(attempt.job.splits().get(attempt.task.getPartition()).getSplitIndex());
+                readSplit(attempt.surroundings.split(attempt.task.getPartition()).getSplitIndex());
         this.file = split instanceof FileSplit slice
                 ? slice.getPath()
                 : split instanceof org.apache.hadoop.mapred.FileSplit old ? old.getPath() : null;
