@@ -82,7 +82,8 @@ class ArchitectureTest {
                     "Commons Compress",
                     List.of("org.apache.commons.compress.."),
                     "io.rondo.compression..",
-                    "io.rondo.formats.avro"),
+                    "io.rondo.formats.avro",
+                    "io.rondo.mapreduce.task"), // for the tar and zip archives of the distributed cache
             new Confinement(
                     "zstd-jni",
                     List.of("com.github.luben.."),

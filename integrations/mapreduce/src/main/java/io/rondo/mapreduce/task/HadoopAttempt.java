@@ -83,8 +83,7 @@ final class HadoopAttempt {
         Path directory = JobSurroundings.directory(context).resolve(id.toString());
         try {
             configure(directory);
-            surroundings =
-                    context.ofJob(JobSurroundings.class, () -> new JobSurroundings(job, context));
+            surroundings = context.ofJob(JobSurroundings.class, () -> new JobSurroundings(job, context));
             if (surroundings.ownsProcess()) {
                 setSystemProperties();
             }

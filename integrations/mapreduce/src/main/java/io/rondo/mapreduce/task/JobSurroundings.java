@@ -1,6 +1,5 @@
 package io.rondo.mapreduce.task;
 
-import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitMetaInfo;
 import io.rondo.base.disk.Disk;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.plan.task.WorkerContext;
@@ -18,6 +17,7 @@ import java.util.Map;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.security.TokenCache;
+import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitMetaInfo;
 import org.apache.hadoop.security.Credentials;
 import org.apache.hadoop.security.UserGroupInformation;
 

@@ -39,8 +39,8 @@ final class MapInput {
     MapInput(HadoopAttempt attempt) throws IOException, ClassNotFoundException {
         this.attempt = attempt;
         this.reporter = attempt.reporter;
-        this.split =
-                readSplit(attempt.surroundings.split(attempt.task.getPartition()).getSplitIndex());
+        this.split = readSplit(
+                attempt.surroundings.split(attempt.task.getPartition()).getSplitIndex());
         this.file = split instanceof FileSplit slice
                 ? slice.getPath()
                 : split instanceof org.apache.hadoop.mapred.FileSplit old ? old.getPath() : null;
