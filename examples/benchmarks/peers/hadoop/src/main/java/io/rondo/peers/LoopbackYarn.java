@@ -45,6 +45,8 @@ public final class LoopbackYarn {
     /** A node with room for the application master and two tasks. */
     static MiniMRYarnCluster start(Configuration conf) {
         conf.set("fs.defaultFS", "file:///");
+        // A task would move the shared local file system to the client's directory, away from its cache files.
+        conf.setBoolean("fs.file.impl.disable.cache", true);
         for (String server : List.of("yarn.resourcemanager", "yarn.nodemanager", "mapreduce.jobhistory")) {
             conf.set(server + ".bind-host", "127.0.0.1");
         }
