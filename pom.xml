@@ -787,6 +787,8 @@
                     <includes>
                       <!-- With this scope they are in no program; see the list of dependencies. -->
                       <include>*:*:*:jar:test</include>
+                      <!-- For Hadoop's jobs, and loaded only with them. -->
+                      <include>ch.qos.reload4j:reload4j:*:jar:runtime</include>
                     </includes>
                   </bannedDependencies>
                 </rules>

@@ -95,6 +95,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Every installation of Hadoop has the API of Log4j 1, so jobs use it without bringing it. -->
+    <dependency>
+      <groupId>ch.qos.reload4j</groupId>
+      <artifactId>reload4j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
 
     <dependency>
       <groupId>io.rondo</groupId>

@@ -73,12 +73,26 @@ final class HadoopMain {
         return launcher.load(classPath.get(0), classPath.subList(1, classPath.size()), className);
     }
 
+    /** Spark has a Hadoop of its own, which is not the one that Rondo runs tasks with. */
+    static void refuseOnSpark(String className, ClassLoader loader) {
+        try {
+            if (isMain(Class.forName(className, false, loader))) {
+                throw refusal("--engine spark", className, "Leave the option out.");
+            }
+        } catch (ClassNotFoundException | LinkageError e) {
+            // It is reported as a missing program.
+        }
+    }
+
+    private static boolean isMain(Class<?> type) {
+        return !Program.class.isAssignableFrom(type)
+                && !Workflow.class.isAssignableFrom(type)
+                && MainMethods.of(type).isPresent();
+    }
+
     private static boolean mayBeMain(String className, ClassLoader loader) {
         try {
-            Class<?> type = Class.forName(className, false, loader);
-            return !Program.class.isAssignableFrom(type)
-                    && !Workflow.class.isAssignableFrom(type)
-                    && MainMethods.of(type).isPresent();
+            return isMain(Class.forName(className, false, loader));
         } catch (ClassNotFoundException | LinkageError e) {
             return true; // it, or a class that it needs, may be in the jar's lib/ or classes/
         }

@@ -196,6 +196,9 @@ public final class SubmitCommand extends Command {
             throws Exception {
         try (URLClassLoader loader = LoadedProgram.classLoader(
                 words.classPath(), Thread.currentThread().getContextClassLoader())) {
+            if (onSpark(line)) {
+                HadoopMain.refuseOnSpark(words.programClass(), loader);
+            }
             Optional<MainLauncher.Main> main = HadoopMain.find(words.programClass(), words.classPath(), loader);
             if (main.isPresent()) {
                 return runMain(main.get(), line, words, job, settings, engine, interruption);
@@ -244,7 +247,7 @@ public final class SubmitCommand extends Command {
             throws Exception {
         try (main) {
             HadoopMain.checkOptions(line, words.programClass());
-            boolean onCluster = settings.has(SettingKey.CLUSTER) && !onSpark(line);
+            boolean onCluster = settings.has(SettingKey.CLUSTER);
             boolean succeeded = main.run(new MainLauncher.Launch(
                     words.arguments(),
                     words.files(),

@@ -12,6 +12,7 @@ import io.rondo.jobmaster.client.submit.Artifacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -44,16 +45,16 @@ final class ArtifactCleanup {
 
     /** @param now in milliseconds since 1970 */
     void remove(long now) {
-        children(StorePath.TEMPORARY_DIRECTORY).stream()
+        List<PathStatus> temporary = children(StorePath.TEMPORARY_DIRECTORY).stream()
                 .filter(directory -> isOlder(directory, TEMPORARY, now))
-                .forEach(directory -> tryDelete(store, directory.path(), true));
+                .toList();
         List<PathStatus> programs = children(StorePath.ENGINE_DIRECTORY).stream()
                 .filter(directory -> Artifacts.isDirectory(directory.path()) && isOlder(directory, PROGRAMS, now))
                 .toList();
         List<PathStatus> jobFiles = children(JobSubmission.FILES).stream()
                 .filter(file -> isOlder(file, JOB_FILES, now))
                 .toList();
-        if (programs.isEmpty() && jobFiles.isEmpty()) {
+        if (temporary.isEmpty() && programs.isEmpty() && jobFiles.isEmpty()) {
             return;
         }
         // Read after the listing, so that it includes all jobs that were submitted until then.
@@ -61,9 +62,10 @@ final class ArtifactCleanup {
                 .filter(StoreUri::isInStore)
                 .map(StoreUri::path)
                 .collect(Collectors.toSet());
-        programs.stream()
-                .filter(directory -> paths.stream().noneMatch(path -> path.startsWith(directory.path() + "/")))
-                .forEach(directory -> removePrograms(directory.path()));
+        Predicate<PathStatus> unused =
+                directory -> paths.stream().noneMatch(path -> path.startsWith(directory.path() + "/"));
+        temporary.stream().filter(unused).forEach(directory -> tryDelete(store, directory.path(), true));
+        programs.stream().filter(unused).forEach(directory -> removePrograms(directory.path()));
         jobFiles.stream()
                 .filter(file -> !paths.contains(file.path()))
                 .forEach(file -> tryDelete(store, file.path(), false));

@@ -109,6 +109,13 @@ class UsersFilesTest {
     }
 
     @Test
+    void theStagedFilesOfAnUnfinishedJobOutliveItsClient() {
+        new ArtifactCleanup(store(FileStore.class), () -> Set.of("rondo:" + TEMPORARY + "/staging/job_1_0001"))
+                .remove(Long.MAX_VALUE);
+        assertFalse(deleted.contains(TEMPORARY));
+    }
+
+    @Test
     void manifestsThatAreTooLargeFailTheJob() {
         assertEquals("manifest-too-large", ((JobCommand.StoreFailed) effects.prepare(job(1, 1 << 30))).code());
         assertEquals("job-too-large", ((JobCommand.StoreFailed) effects.prepare(job(100, MANIFEST.length))).code());

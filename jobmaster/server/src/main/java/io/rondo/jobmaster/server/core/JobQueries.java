@@ -11,6 +11,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
@@ -209,6 +210,13 @@ final class JobQueries {
                 .forEach(submission -> {
                     files.add(StoreUri.of(submission.jobFile()));
                     submission.code().jars().forEach(jar -> files.add(jar.uri()));
+                    if (submission.settings().containsKey(JobSubmission.HADOOP_JOB)) {
+                        // One of them names the directory of its files, with a master's address.
+                        submission
+                                .code()
+                                .arguments()
+                                .forEach(word -> files.add(word.replaceFirst("^rondo://[^/]*", "rondo:")));
+                    }
                 });
         return new JobCommand.Needed(files);
     }

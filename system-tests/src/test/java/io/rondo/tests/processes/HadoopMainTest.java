@@ -1,0 +1,240 @@
+package io.rondo.tests.processes;
+
+import io.rondo.base.security.Secrets;
+import io.rondo.minicluster.Networks;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.cli.SubmitCommand;
+import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.dfs.model.StorePath;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/submit} in the place of {@code hadoop jar}, with a jar that has all its classes in {@code classes/} and {@code lib/}. */
+@Tag("process")
+class HadoopMainTest {
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    private static final String LIBRARY = """
+            public class Upper extends org.apache.hadoop.mapreduce.Mapper<Object, Object, Object, Object> {
+                static {
+                    if (System.setProperty("upper.loaded", "yes") != null) throw new Error("loaded twice");
+                }
+                protected void map(Object key, Object line, Context out) throws java.io.IOException, InterruptedException {
+                    if (out.getConfiguration().getBoolean("fail", false)) throw new IllegalStateException("no " + line);
+                    String secret = out.getConfiguration().get("fs.s3a.secret.key", "none");
+                    out.write(null, new org.apache.hadoop.io.Text(line.toString().toUpperCase() + secret));
+                }
+            }
+            """;
+
+    private static final String DRIVER = """
+            import org.apache.hadoop.fs.Path;
+            import org.apache.hadoop.mapreduce.Job;
+            import org.apache.hadoop.mapreduce.lib.jobcontrol.*;
+            public class Driver {
+                static ControlledJob job(String in, String out) throws Exception {
+                    Job job = Job.getInstance();
+                    job.setMapperClass(Upper.class);
+                    job.setNumReduceTasks(0);
+                    org.apache.hadoop.mapreduce.lib.input.FileInputFormat.addInputPath(job, new Path(in));
+                    org.apache.hadoop.mapreduce.lib.output.FileOutputFormat.setOutputPath(job, new Path(out));
+                    return new ControlledJob(job, null);
+                }
+                public static void main(String[] args) throws Exception {
+                    if (args.length == 2) {
+                        Job job = job(args[0], args[1]).getJob();
+                        boolean succeeded = job.waitForCompletion(true);
+                        System.out.print(succeeded ? "" : job.getStatus().getFailureInfo());
+                        System.exit(succeeded ? 0 : 7);
+                    }
+                    new Upper();
+                    ControlledJob first = job(args[0], args[1]);
+                    ControlledJob second = job(args[1], args[2]);
+                    second.addDependingJob(first);
+                    JobControl control = new JobControl("chain");
+                    control.addJobCollection(java.util.List.of(first, second));
+                    new Thread(control).start();
+                    new Thread(() -> {
+                        while (!control.allFinished()) java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
+                        control.stop();
+                        System.out.println(control.getSuccessfulJobList().size() + " jobs");
+                    }).start();
+                }
+            }
+            """;
+
+    @TempDir
+    static Path shared;
+
+    @TempDir
+    Path directory;
+
+    private record Ended(int exit, String out, String errors) {}
+
+    @BeforeAll
+    static void buildJar() throws IOException {
+        Path jar = Files.createDirectory(shared.resolve("jar"));
+        Path classes = jar.resolve("classes");
+        String library =
+                Files.writeString(shared.resolve("Upper.java"), LIBRARY).toString();
+        String driver = Files.writeString(shared.resolve("Driver.java"), DRIVER).toString();
+        assertEquals(
+                0,
+                ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                CLASS_PATH,
+                                "-d",
+                                classes.toString(),
+                                library,
+                                driver));
+        Path upper = classes.resolve("Upper.class");
+        ReproducibleJar.write(
+                "Upper.class",
+                Files.readAllBytes(upper),
+                Files.createDirectory(jar.resolve("lib")).resolve("upper.jar"));
+        Files.delete(upper);
+        // Any use of this other Hadoop fails.
+        for (String name : List.of(
+                "org/apache/hadoop/io/Text.class",
+                "org/apache/hadoop/conf/Configuration.class",
+                "mapred-default.xml")) {
+            Files.createDirectories(jar.resolve(name).getParent());
+            Files.writeString(jar.resolve(name), "of 2014");
+        }
+        Files.writeString(
+                Files.createDirectories(jar.resolve("META-INF/services"))
+                        .resolve("org.apache.hadoop.io.compress.CompressionCodec"),
+                "org.apache.hadoop.io.compress.GoneCodec\n");
+        ReproducibleJar.write(ReproducibleJar.filesOf(jar), shared.resolve("job.jar"));
+        Files.writeString(shared.resolve("in"), "word\n");
+        Files.writeString(Files.createDirectory(shared.resolve("conf")).resolve("mapred-site.xml"), """
+                <configuration><property>
+                  <name>mapreduce.framework.name</name><value>yarn</value><final>true</final>
+                </property></configuration>
+                """);
+    }
+
+    @Test
+    void aChainRunsWithTheSubmittersClassesAndTheCommandWaitsForItsThreads() throws Exception {
+        Ended ended = driver(List.of("-D", "fs.s3a.secret.key=x"), input(), "first", "second");
+
+        assertEquals("2 jobs\n", ended.out(), ended.errors());
+        assertEquals(0, ended.exit());
+        assertEquals("WORDXx\n", Files.readString(directory.resolve("second/part-m-00000")));
+    }
+
+    @Test
+    void aFailureIsReportedAndTheExitCodeIsThePrograms() throws Exception {
+        Ended ended = driver(List.of("--quiet", "-D", "fail=true"), input(), "out");
+
+        assertEquals(7, ended.exit(), ended.errors());
+        assertTrue(ended.out().contains("no word"), ended.out());
+        assertTrue(ended.errors().contains(ended.out()), ended.errors());
+        assertFalse(Files.exists(directory.resolve("out")));
+    }
+
+    @Test
+    void aClusterGetsTheJarButNoSecretAndItsStoreHasThePathsWithoutAScheme() throws Exception {
+        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+            String master = cluster.master().orElseThrow().toString();
+            Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x"), input(), "/out");
+
+            assertEquals(0, ended.exit(), ended.errors());
+            assertTrue(ended.errors().contains("do not get fs.s3a.secret.key"), ended.errors());
+            assertTrue(ended.errors().contains("\tMap input records=1\n"), ended.errors());
+            assertEquals(
+                    "WORDnone\n", new String(cluster.store().readAll("/out/part-m-00000"), StandardCharsets.UTF_8));
+            assertEquals(List.of(), cluster.store().list(StorePath.TEMPORARY_DIRECTORY));
+        }
+    }
+
+    @Test
+    void whatCannotWorkIsRefusedByName() throws Exception {
+        Ended pipes = driver(List.of("-D", "mapreduce.pipes.executable=count"), input(), "out");
+        Ended option = driver(List.of("--overwrite"), input(), "out");
+
+        assertEquals(List.of(2, 2), List.of(pipes.exit(), option.exit()));
+        assertTrue(pipes.errors().contains("Rondo does not support Hadoop Pipes"), pipes.errors());
+        assertTrue(option.errors().startsWith("--overwrite is for Rondo's programs"), option.errors());
+    }
+
+    @Test
+    void aProgramOfRondoLoadsNothingOfMapReduce() throws Exception {
+        Ended ended = submit("-verbose:class", List.of("--quiet", "examples", "wordcount", input(), "out"));
+
+        assertEquals(0, ended.exit(), ended.errors());
+        assertEquals(
+                List.of(),
+                ended.out()
+                        .lines()
+                        .filter(line -> line.matches(".* (io.rondo|org.apache.hadoop).mapred.*"))
+                        .toList());
+    }
+
+    private static String input() {
+        return shared.resolve("in").toUri().toString();
+    }
+
+    private Ended driver(List<String> options, String... arguments) throws Exception {
+        List<String> words = new ArrayList<>(options);
+        words.addAll(List.of(shared.resolve("job.jar").toString(), "Driver"));
+        words.addAll(List.of(arguments));
+        return submit("-XX:+UseSerialGC", words);
+    }
+
+    /** Checks that no temporary file stays. */
+    private Ended submit(String flag, List<String> words) throws Exception {
+        Path temporary = Files.createDirectories(directory.resolve("tmp"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                flag,
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                CLASS_PATH,
+                SubmitCommand.class.getName()));
+        command.addAll(words);
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectOutput(directory.resolve("stdout").toFile())
+                .redirectError(directory.resolve("stderr").toFile());
+        builder.environment().put("HADOOP_CONF_DIR", shared.resolve("conf").toString());
+        Process process = builder.start();
+        try {
+            assertTrue(process.waitFor(3, TimeUnit.MINUTES), "the command has not ended");
+        } finally {
+            process.destroyForcibly();
+        }
+        try (Stream<Path> left = Files.list(temporary)) {
+            assertEquals(
+                    List.of(),
+                    left.filter(file -> file.getFileName().toString().startsWith("rondo-"))
+                            .toList());
+        }
+        return new Ended(
+                process.exitValue(),
+                Files.readString(directory.resolve("stdout")),
+                Files.readString(directory.resolve("stderr")));
+    }
+}
