@@ -1,16 +1,16 @@
 package io.rondo.tests.processes;
 
-import io.rondo.base.security.Secrets;
-import io.rondo.minicluster.Networks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.security.Secrets;
 import io.rondo.cli.SubmitCommand;
 import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.Networks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -156,7 +156,8 @@ class HadoopMainTest {
 
     @Test
     void aClusterGetsTheJarButNoSecretAndItsStoreHasThePathsWithoutAScheme() throws Exception {
-        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+        try (MiniCluster cluster =
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
             String master = cluster.master().orElseThrow().toString();
             Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x"), input(), "/out");
 
