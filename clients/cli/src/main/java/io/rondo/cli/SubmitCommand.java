@@ -5,6 +5,7 @@ import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.text.ShellWords;
+import io.rondo.base.time.Clock;
 import io.rondo.cli.source.ProgramPacker;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
@@ -20,11 +21,14 @@ import io.rondo.client.engine.MainLauncher;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
+import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.minicluster.EmbeddedEngine;
 import io.rondo.plan.CounterNames;
 import io.rondo.plan.Plans;
+import io.rondo.worker.run.HadoopRuns;
+import io.rondo.worker.run.RunSites;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -248,6 +252,11 @@ public final class SubmitCommand extends Command {
         try (main) {
             HadoopMain.checkOptions(line, words.programClass());
             boolean onCluster = settings.has(SettingKey.CLUSTER);
+            if (!onCluster) {
+                HadoopRuns.recoverBefore(
+                        words.arguments(),
+                        new RunSites(uri -> Storages.withoutStore().of(uri), settings, Clock.SYSTEM));
+            }
             boolean succeeded = main.run(new MainLauncher.Launch(
                     words.arguments(),
                     words.files(),

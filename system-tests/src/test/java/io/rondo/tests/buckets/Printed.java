@@ -10,9 +10,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
 /** What a command printed in this process, on both streams. */
-record Printed(int exit, String text) {
+public record Printed(int exit, String text) {
     /** @param name of the command, such as {@code Submit} or {@code Fs} */
-    static Printed by(String name, String... words) throws Exception {
+    public static Printed by(String name, String... words) throws Exception {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = System.out;
         PrintStream err = System.err;
@@ -36,7 +36,7 @@ record Printed(int exit, String text) {
     }
 
     /** Requires the exit code and the parts, and returns the text. */
-    String is(int expected, String... parts) {
+    public String is(int expected, String... parts) {
         assertEquals(expected, exit, text);
         for (String part : parts) {
             assertTrue(text.contains(part), part + " is not in " + text);

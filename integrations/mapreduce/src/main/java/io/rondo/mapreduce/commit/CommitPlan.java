@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.JobID;
@@ -120,12 +121,25 @@ public final class CommitPlan {
             warn(name + " renames files, which a bucket can only copy");
         } else if (exists && ownJobSteps) {
             warn(name + " may need what is in " + destination + " already");
+        } else if (namesItsFiles(Committers.format(conf)) && files.holdsOutput(destination)) {
+            warn("its format " + Committers.format(conf).getName() + " may need what is in " + destination
+                    + " already");
         } else {
             set("hidden", true);
             set("own-job-steps", ownJobSteps);
             set("isolated", !ownTaskSteps);
             set("speculation", !ownTaskSteps);
         }
+    }
+
+    /** Such a format may look for a free name, or append. In an empty directory it would replace an old file instead. */
+    private static boolean namesItsFiles(Class<?> format) {
+        return Stream.<Class<?>>iterate(
+                        format,
+                        type -> type != null && !type.getName().startsWith("org.apache.hadoop.mapred"),
+                        Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .anyMatch(method -> !method.getName().equals("checkOutputSpecs") && !method.isSynthetic());
     }
 
     /** Whether the committer would work in another directory, if the job's configuration named that. */
@@ -136,7 +150,9 @@ public final class CommitPlan {
         changed.set(FileOutputFormat.OUTDIR, other.toString());
         OutputCommitter committer = Committers.ofJob(changed, job);
         return Committers.ownClasses(committer).stream().map(Class::getName).noneMatch(WITH_OWN_PATHS::contains)
-                && !(committer instanceof FileOutputCommitter files && !other.equals(files.getOutputPath()));
+                && !(committer instanceof FileOutputCommitter files
+                        && !(other.equals(files.getOutputPath())
+                                && String.valueOf(files.getWorkPath()).startsWith(other.toString())));
     }
 
     static boolean isInBucket(Path path) {

@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.security.AccessControlException;
+import org.apache.hadoop.security.UserGroupInformation;
 
 /**
  * A file system with the guarantees that a commit needs. Hadoop's own {@code rename} may move into its target, or copy,
@@ -33,6 +35,8 @@ import org.apache.hadoop.security.AccessControlException;
  * here.
  */
 final class Directories {
+    private static final int STICKY_BIT = 01000;
+
     private final FileSystem files;
     private final boolean local;
 
@@ -69,7 +73,7 @@ final class Directories {
                                 new Child(child(directory, file.getFileName().toString()), Files.isDirectory(file)))
                 : Stream.of(files.listStatus(directory)).map(file -> new Child(file.getPath(), file.isDirectory()))) {
             return children.sorted(Comparator.comparing(Child::path)).toList();
-        } catch (NoSuchFileException | FileNotFoundException e) {
+        } catch (NoSuchFileException | NotDirectoryException | FileNotFoundException e) {
             return List.of();
         }
     }
@@ -201,17 +205,43 @@ final class Directories {
         } else if (local
                 && !Files.getFileStore(onDisk(directory)).equals(Files.getFileStore(onDisk(directory.getParent())))) {
             return Optional.of("is a mount point");
+        } else if (!local && files.getFileStatus(directory).isSnapshotEnabled()) {
+            return Optional.of("may have snapshots");
+        } else if (!local && files.getFileStatus(directory).isEncrypted()) {
+            return Optional.of("may be the root of an encryption zone");
+        }
+        return mayChange(directory) && mayChange(directory.getParent()) && !isGuardedByStickyBit(directory)
+                ? Optional.empty()
+                : Optional.of("is a directory that you may not rename");
+    }
+
+    private boolean mayChange(Path directory) throws IOException {
+        if (local) {
+            return Files.isWritable(onDisk(directory));
         }
         try {
-            if (!local) {
-                files.access(directory.getParent(), FsAction.WRITE);
-            }
-            if (!local || Files.isWritable(onDisk(directory.getParent()))) {
-                return Optional.empty();
-            }
+            files.access(directory, FsAction.WRITE);
+            return true;
         } catch (AccessControlException e) {
-            // as below
+            return false;
         }
-        return Optional.of("lies in a directory that you may not write to");
+    }
+
+    private boolean isGuardedByStickyBit(Path directory) throws IOException {
+        if (local) {
+            return ((int) Files.getAttribute(onDisk(directory.getParent()), "unix:mode") & STICKY_BIT) != 0
+                    && !Files.getOwner(onDisk(directory)).getName().equals(System.getProperty("user.name"));
+        }
+        return files.getFileStatus(directory.getParent()).getPermission().getStickyBit()
+                && !files.getFileStatus(directory)
+                        .getOwner()
+                        .equals(UserGroupInformation.getCurrentUser().getShortUserName());
+    }
+
+    /** Whether a directory has {@code _SUCCESS}, or anything that an input format would read. */
+    boolean holdsOutput(Path directory) throws IOException {
+        return list(directory).stream()
+                .map(child -> child.path().getName())
+                .anyMatch(name -> name.equals(BucketLayout.SUCCESS) || !(name.startsWith("_") || name.startsWith(".")));
     }
 }

@@ -3,7 +3,6 @@ package io.rondo.mapreduce.commit;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import io.rondo.mapreduce.job.StagedJob;
-import io.rondo.plan.storage.BucketLayout;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+import org.apache.hadoop.security.Credentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +41,11 @@ final class OutputSteps implements Committer {
                 : Optional.empty();
     }
 
-    private JobCommitter committer() {
+    private JobCommitter committer() throws IOException {
         JobConf conf = staged.conf();
+        if (staged.directory().getFileSystem(conf).exists(staged.credentialsFile())) {
+            conf.setCredentials(Credentials.readTokenStorageFile(staged.credentialsFile(), conf));
+        }
         conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, 0);
         if (plan.isHidden()) {
             conf.set(FileOutputFormat.OUTDIR, place.orElseThrow().work().toString());
@@ -85,13 +88,8 @@ final class OutputSteps implements Committer {
         }
         JobConf conf = staged.conf();
         Path destination = plan.destination().get();
-        boolean written = new Directories(destination, conf)
-                .list(destination).stream()
-                        .map(child -> child.path().getName())
-                        .anyMatch(name ->
-                                name.equals(BucketLayout.SUCCESS) || !(name.startsWith("_") || name.startsWith(".")));
         try {
-            if (written) {
+            if (new Directories(destination, conf).holdsOutput(destination)) {
                 Committers.checkOutputSpecs(conf, staged.id());
             }
         } catch (org.apache.hadoop.mapred.FileAlreadyExistsException

@@ -148,10 +148,11 @@ final class SiblingDirectory implements Place {
                     gather(written, conf, plan, notes);
                     committer.commit();
                 }
+                // In the order in which another call would move them.
                 if (plan.hasOwnJobSteps()
                         && !files.exists(work)
-                        && files.exists(open)
-                        && !files.exists(new Path(open, READY))) {
+                        && !files.exists(new Path(open, READY))
+                        && files.exists(open)) {
                     return ""; // commitJob has moved or deleted its directory
                 }
                 files.move(work, new Path(open, READY));

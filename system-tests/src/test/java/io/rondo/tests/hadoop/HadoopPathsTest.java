@@ -1,0 +1,128 @@
+package io.rondo.tests.hadoop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.mapreduce.client.Sessions;
+import io.rondo.testing.s3.ObjectServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.hdfs.MiniDFSCluster;
+import org.apache.hadoop.io.LongWritable;
+import org.apache.hadoop.io.Text;
+import org.apache.hadoop.mapreduce.Job;
+import org.apache.hadoop.mapreduce.Reducer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a Hadoop job with its input, cache and output in the store, on HDFS and in a bucket. */
+@Tag("process")
+@Timeout(300)
+class HadoopPathsTest {
+    private static final Closer CLOSER = new Closer();
+
+    @TempDir
+    static java.nio.file.Path directory;
+
+    private static ObjectServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = CLOSER.add(new ObjectServer(ObjectServer.Kind.MINIO));
+        CLOSER.add(server.useInThisJvm());
+    }
+
+    @AfterAll
+    static void stop() {
+        CLOSER.close();
+    }
+
+    /** With the file systems that {@code bin/submit} gives a program. */
+    private static Configuration embedded() throws IOException {
+        Configuration conf = new Configuration();
+        conf.set("mapreduce.framework.name", "rondo");
+        conf.set("rondo.run-directory", directory.resolve("runs").toString());
+        Sessions.connect(Sessions.settings(conf));
+        return conf;
+    }
+
+    private static Job job(Configuration conf, String root) throws IOException {
+        for (Map.Entry<String, String> file :
+                Map.of("/in", SideFilesJob.TEXT, "/cache", SideFilesJob.CACHE).entrySet()) {
+            Path path = new Path(root + file.getKey());
+            try (OutputStream out = path.getFileSystem(conf).create(path)) {
+                out.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return SideFilesJob.of(conf, root + "/in", root + "/cache", root + "/out");
+    }
+
+    private static void assertWritesOnlyItsOutput(Job job, String root) throws Exception {
+        assertTrue(job.waitForCompletion(false), job.getStatus().getFailureInfo());
+        Configuration conf = job.getConfiguration();
+        assertEquals(SideFilesJob.OUTPUT, SideFilesJob.files(new Path(root, "out"), conf));
+        assertEquals(3, new Path(root).getFileSystem(conf).listStatus(new Path(root)).length);
+    }
+
+    @Test
+    void inTheStoreOfAnEmbeddedEngine() throws Exception {
+        assertWritesOnlyItsOutput(job(embedded(), "rondo:/paths"), "rondo:/paths");
+    }
+
+    @Test
+    void onHdfs() throws Exception {
+        Configuration site = new Configuration();
+        site.set(MiniDFSCluster.HDFS_MINIDFS_BASEDIR, directory.resolve("hdfs").toString());
+        try (MiniDFSCluster hdfs =
+                new MiniDFSCluster.Builder(site).numDataNodes(1).build()) {
+            hdfs.waitActive();
+            assertWritesOnlyItsOutput(job(embedded(), hdfs.getURI() + "/paths"), hdfs.getURI() + "/paths");
+        }
+    }
+
+    @Test
+    void inABucket() throws Exception {
+        String bucket = server.newBucket();
+        assertWritesOnlyItsOutput(job(embedded(), "s3a://" + bucket + "/a"), "s3a://" + bucket + "/a");
+        assertEquals(
+                List.of("a/cache", "a/in", "a/out/_SUCCESS", "a/out/lines/copy-m-00000", "a/out/part-r-00000"),
+                server.keys(bucket));
+        assertEquals(List.of(), server.pendingUploads(bucket));
+    }
+
+    @Test
+    void inABucketWithACommitterThatRenames() throws Exception {
+        String root = "s3://" + server.newBucket() + "/a";
+        Job job = job(embedded(), root);
+        job.setOutputFormatClass(SideFilesJob.OwnCommitter.class);
+        assertWritesOnlyItsOutput(job, root);
+    }
+
+    public static final class Failing extends Reducer<Text, LongWritable, Text, LongWritable> {
+        @Override
+        protected void cleanup(Context context) throws IOException {
+            throw new IOException("the reducer fails");
+        }
+    }
+
+    @Test
+    void aFailedJobLeavesNoUploadOfItsMaps() throws Exception {
+        String bucket = server.newBucket();
+        Job job = job(embedded(), "s3://" + bucket + "/a");
+        job.setReducerClass(Failing.class);
+        assertFalse(job.waitForCompletion(false));
+        assertEquals(List.of("a/cache", "a/in"), server.keys(bucket));
+        assertEquals(List.of(), server.pendingUploads(bucket));
+    }
+}
