@@ -893,13 +893,14 @@
     </profile>
     <profile>
       <!--
-        The archive and the shaded jar for Hadoop with their tests. Also the Maven repository of
+        The archive and the shaded jars for Hadoop with their tests. Also the Maven repository of
         the archive and of bin/new-job: sources, and poms that name all dependencies with the versions chosen here. Maven would else choose
         others in a project whose parent is not this one. A module stays out of it with maven.deploy.skip.
       -->
       <id>release</id>
       <modules>
         <module>dfs/client-jar</module>
+        <module>integrations/mapreduce/client-jar</module>
         <module>distribution</module>
       </modules>
       <properties>

@@ -20,6 +20,7 @@
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
     <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
     <rondo.groups-of-drivers>org.postgresql,org.xerial,org.checkerframework</rondo.groups-of-drivers>
+    <rondo.jars-of-mapreduce>rondo-mapreduce,hadoop-mapreduce-client-core,hadoop-mapreduce-client-common,hadoop-yarn-api,hadoop-yarn-client,hadoop-yarn-common,hadoop-streaming</rondo.jars-of-mapreduce>
   </properties>
   <dependencies>
     <dependency>
@@ -53,6 +54,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-mapreduce</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-drivers</artifactId>
       <scope>provided</scope>
     </dependency>
@@ -64,6 +70,18 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-hadoop-client</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-mapreduce-client</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>
@@ -176,7 +194,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <excludeGroupIds>${rondo.groups-of-s3},${rondo.groups-of-iceberg},${rondo.groups-of-drivers}</excludeGroupIds>
-              <excludeArtifactIds>rondo-s3,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <excludeArtifactIds>rondo-s3,rondo-iceberg,rondo-drivers,rondo-examples-load,${rondo.jars-of-mapreduce}</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/hadoop</outputDirectory>
             </configuration>
           </execution>
@@ -189,7 +207,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeGroupIds>io.rondo,${rondo.groups-of-s3}</includeGroupIds>
-              <excludeArtifactIds>rondo-dfs-hadoop,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/s3</outputDirectory>
             </configuration>
           </execution>
@@ -202,8 +220,19 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeGroupIds>io.rondo,${rondo.groups-of-iceberg}</includeGroupIds>
-              <excludeArtifactIds>rondo-dfs-hadoop,rondo-s3,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-s3,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/iceberg</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>mapreduce</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>${rondo.jars-of-mapreduce}</includeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/mapreduce</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -236,7 +265,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rondo-hadoop-client</includeArtifactIds>
+              <includeArtifactIds>rondo-hadoop-client,rondo-mapreduce-client</includeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/client</outputDirectory>
             </configuration>
           </execution>
@@ -310,6 +339,7 @@
                 <copy file="../dfs/hadoop/integration.properties" todir="${rondo.staged}/lib/hadoop"/>
                 <copy file="../integrations/s3/integration.properties" todir="${rondo.staged}/lib/s3"/>
                 <copy file="../integrations/iceberg/integration.properties" todir="${rondo.staged}/lib/iceberg"/>
+                <copy file="../integrations/mapreduce/integration.properties" todir="${rondo.staged}/lib/mapreduce"/>
                 <copy file="../integrations/drivers/integration.properties" todir="${rondo.staged}/lib/drivers"/>
                 <copy file="../examples/load/integration.properties" todir="${rondo.staged}/lib/load"/>
                 <copy todir="${rondo.staged}">

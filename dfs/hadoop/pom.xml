@@ -16,7 +16,6 @@
   <description>Joins the store and Hadoop in both directions; Hadoop is used nowhere else.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
   </properties>
 

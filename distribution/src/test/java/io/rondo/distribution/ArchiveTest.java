@@ -131,7 +131,7 @@ class ArchiveTest {
         output(person("RONDO_JAVA_OPTS+=' -Xlog:class+load:loaded' submit examples wordcount in plain"));
         String loaded = Files.readString(directory.resolve("home/loaded"));
         assertTrue(loaded.contains("io.rondo.examples.WordCount"));
-        for (String integration : List.of("hadoop", "s3", "iceberg", "drivers", "load")) {
+        for (String integration : List.of("hadoop", "mapreduce", "s3", "iceberg", "drivers", "load")) {
             assertFalse(loaded.contains("/lib/" + integration + "/"), integration);
         }
     }
@@ -146,6 +146,15 @@ class ArchiveTest {
             String printed = output(job);
             assertTrue(printed.contains("be\t2"), printed);
         }
+    }
+
+    @Test
+    void aJobOfHadoopRuns() throws Exception {
+        assertPrints("be\t2\nnot\t1\n", """
+                submit '../my rondo'/lib/mapreduce/hadoop-streaming-*.jar -input in -output streamed \\
+                  -mapper "tr ' ' '\\\\n'" -reducer 'uniq -c'
+                awk '{print $2 "\\t" $1}' streamed/part-*
+                """);
     }
 
     /** Libraries given with --libjars share the job's loader, as those in a fat jar do. */
@@ -328,6 +337,7 @@ class ArchiveTest {
     void itHasTheLibrariesOfAClone() throws IOException {
         assertEquals(List.of(), missing("clients/cli", "engine"));
         assertEquals(List.of(), missing("dfs/hadoop", "engine", "hadoop"));
+        assertEquals(List.of(), missing("integrations/mapreduce", "engine", "hadoop", "mapreduce"));
         assertEquals(List.of(), missing("integrations/s3", "engine", "s3"));
         assertEquals(List.of(), missing("integrations/iceberg", "engine", "iceberg", "s3"));
         assertEquals(List.of(), missing("integrations/drivers", "drivers"));
@@ -336,6 +346,7 @@ class ArchiveTest {
     @Test
     void anIntegrationHasNoLibraryOfAnother() throws IOException {
         assertEquals(List.of(), surplus("dfs/hadoop", "hadoop"));
+        assertEquals(List.of(), surplus("integrations/mapreduce", "mapreduce"));
         assertEquals(List.of(), surplus("integrations/s3", "s3"));
         assertEquals(List.of(), surplus("integrations/iceberg", "iceberg"));
         assertEquals(List.of(), surplus("integrations/drivers", "drivers"));
