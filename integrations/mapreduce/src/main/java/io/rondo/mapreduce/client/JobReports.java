@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.TimeUnit;
+import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.JobStatus;
+import org.apache.hadoop.mapreduce.JobSubmissionFiles;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 
 /**
@@ -26,18 +28,20 @@ final class JobReports {
     /** As many as the history server of YARN lists. */
     private static final int MAX_LISTED = 20_000;
 
+    private static final long ABORT_SECONDS = 60;
+    private static final long WATCH_MILLIS = 1_000;
+
     private final JobClient jobs;
-    private final UnaryOperator<String> stagingArea;
 
     /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
     private final Map<JobID, Known> known = new ConcurrentSkipListMap<>();
 
+    private final Map<JobID, String> files = new ConcurrentSkipListMap<>();
+
     private record Known(String name, TaskReports tasks) {}
 
-    /** @param stagingArea the directory in which a user's jobs are staged */
-    JobReports(JobClient jobs, UnaryOperator<String> stagingArea) {
+    JobReports(JobClient jobs) {
         this.jobs = jobs;
-        this.stagingArea = stagingArea;
     }
 
     /** Saves the search for a job of this process. Other processes find it if {@link JobNames} has named it. */
@@ -63,8 +67,35 @@ final class JobReports {
         if (job.isEmpty()) {
             return null;
         }
-        return status(
-                id, job.get().name(), ask(() -> jobs.status(job.get().tasks().job())));
+        String rondoId = job.get().tasks().job();
+        return new ReportedStatus(id, job.get().name(), file(id, rondoId), ask(() -> jobs.status(rondoId)));
+    }
+
+    /** Where the job's configuration was staged. Hadoop does not mind if it is gone. */
+    private String file(JobID id, String rondoId) throws IOException {
+        if (!files.containsKey(id)) {
+            List<String> arguments =
+                    ask(() -> jobs.show(rondoId)).submission().code().arguments();
+            boolean staged = arguments.size() > 1 && arguments.get(0).equals(id.toString());
+            files.put(id, staged ? JobSubmissionFiles.getJobConfPath(new Path(arguments.get(1))).toString() : unknownFile(id));
+        }
+        return files.get(id);
+    }
+
+    /** Hadoop makes a path of it, so it cannot be empty. */
+    private static String unknownFile(JobID id) {
+        return id + "/" + MRJobConfig.JOB_CONF_FILE;
+    }
+
+    /** Waits some time for the job's end, since its output may be used again as soon as the command has returned. */
+    void kill(JobID id, String reason) throws IOException {
+        String job = rondoId(id);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(ABORT_SECONDS);
+        ClientProtocol.JobStatus status = ask(() -> jobs.kill(job, reason));
+        while (!status.state().isFinal() && System.nanoTime() - deadline < 0) {
+            long version = status.version();
+            status = ask(() -> jobs.watch(job, version, WATCH_MILLIS));
+        }
     }
 
     /** The newest first. Jobs that are not Hadoop's are left out, since they have no id that it could read. */
@@ -72,14 +103,10 @@ final class JobReports {
         List<JobStatus> all = new ArrayList<>();
         for (ClientProtocol.JobStatus job : named(JobNames.MARK).jobs()) {
             JobNames.parse(job.name())
-                    .ifPresent(named -> all.add(status(named.id(), ControlCharacters.escaped(named.name()), job)));
+                    .ifPresent(named -> all.add(new ReportedStatus(
+                            named.id(), ControlCharacters.escaped(named.name()), unknownFile(named.id()), job)));
         }
         return all.toArray(JobStatus[]::new);
-    }
-
-    private JobStatus status(JobID id, String name, ClientProtocol.JobStatus job) {
-        String file = stagingArea.apply(job.user()) + "/" + id + "/" + MRJobConfig.JOB_CONF_FILE;
-        return new ReportedStatus(id, name, file, job);
     }
 
     private Optional<Known> find(JobID id) throws IOException {

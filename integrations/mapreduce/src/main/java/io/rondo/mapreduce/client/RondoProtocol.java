@@ -136,9 +136,7 @@ final class RondoProtocol extends ReportingProtocol {
         if (own.isPresent()) {
             own.get().kill(reason);
         } else {
-            JobClient master = jobs();
-            String job = reports().rondoId(id);
-            ask(() -> master.kill(job, reason));
+            reports().kill(id, reason);
         }
     }
 

@@ -44,8 +44,7 @@ public final class Session {
 
     synchronized JobReports reports() throws IOException {
         if (reports == null) {
-            // Only its submitter knows where a job is staged.
-            reports = new JobReports(master(), user -> "/" + STAGING);
+            reports = new JobReports(master());
         }
         return reports;
     }

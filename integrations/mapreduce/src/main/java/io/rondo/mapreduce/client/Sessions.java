@@ -2,6 +2,7 @@ package io.rondo.mapreduce.client;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
@@ -80,11 +81,22 @@ public final class Sessions {
             return known;
         }
         if (key.cluster().isEmpty()) {
-            return add(key, EngineProvider.embedded().start(settings));
+            return add(key, embedded().start(settings));
         }
         // The same user as for Hadoop's file systems, which write the staged files.
         List<String> groups = List.of(UserGroupInformation.getCurrentUser().getGroupNames());
         return add(key, ClusterEngine.connect(settings, new UserIdentity(key.user(), groups)));
+    }
+
+    /** The jar for a Hadoop installation has no engine. */
+    private static EngineProvider embedded() throws IOException {
+        try {
+            return EngineProvider.embedded();
+        } catch (RondoException missing) {
+            throw new IOException(
+                    "Name the masters of a cluster: set rondo.cluster to HOST:PORT,HOST:PORT in mapred-site.xml, or"
+                            + " with -D. To run a job without a cluster, use Rondo's bin/submit in place of hadoop jar.");
+        }
     }
 
     public static synchronized List<Session> all() {

@@ -69,7 +69,7 @@ class JobReportsTest {
     }
 
     private static JobReports reports(MiniCluster cluster) {
-        return new JobReports(cluster.jobs(), user -> "/staging/" + user);
+        return new JobReports(cluster.jobs());
     }
 
     @Test

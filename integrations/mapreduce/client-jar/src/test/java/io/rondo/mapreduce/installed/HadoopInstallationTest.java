@@ -83,16 +83,36 @@ class HadoopInstallationTest {
         }
     }
 
+    private static final class QuickStarting implements Machines {
+        @Override
+        public String address(String daemon) {
+            return "127.0.0.1";
+        }
+
+        @Override
+        public List<String> command(String daemon, List<String> words) {
+            List<String> all = new ArrayList<>(words);
+            all.add(1, "-XX:TieredStopAtLevel=1");
+            return all;
+        }
+    }
+
     @BeforeAll
     static void start() throws Exception {
         Settings settings = Settings.of(
                 Map.of("rondo.session-timeout", "20s", "rondo.worker-timeout", "60s", "rondo.drain-timeout", "0s"));
         cluster = ProcessCluster.startWithCertificates(
-                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings),
-                Machines.here("127.0.0.1"));
+                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings), new QuickStarting());
         try (Authority authority = Authority.open(cluster.authority())) {
             authority.renew(Holder.person("ann"), Authority.DEFAULT_LIFETIME);
             authority.renew(Holder.person("bob"), Authority.DEFAULT_LIFETIME);
+        }
+        // Without secrets, a command on this machine is the minicluster's administrator.
+        try (FileSystem store =
+                FileSystem.newInstance(URI.create("rondo://" + cluster.addresses()), new Configuration())) {
+            var home = new org.apache.hadoop.fs.Path("/user/ann");
+            store.mkdirs(home);
+            store.setOwner(home, "ann", null);
         }
         engine = ClusterEngine.connect(Settings.of(settingsOf("ann")));
         Files.writeString(directory.resolve("in"), "to be or not to be\n");
@@ -197,7 +217,7 @@ class HadoopInstallationTest {
     void jobsAreSubmittedAndManagedFromOtherProcesses(Hadoop hadoop) throws Exception {
         Map<String, String> ann = settingsOf("ann");
         String in = directory.resolve("in").toUri().toString();
-        String out = "rondo:/tmp/counts-" + hadoop;
+        String out = "rondo:/user/ann/counts-" + hadoop;
         Result counted = hadoopJar(hadoop, ann, EXAMPLES, "wordcount", in, out);
         String done = submitted(counted);
         assertHas(counted.err(), "completed successfully", "Map output records=6");
