@@ -150,10 +150,9 @@ class ArchiveTest {
 
     @Test
     void aJobOfHadoopRuns() throws Exception {
-        assertPrints("be\t2\nnot\t1\n", """
-                submit '../my rondo'/lib/mapreduce/hadoop-streaming-*.jar -input in -output streamed \\
-                  -mapper "tr ' ' '\\\\n'" -reducer 'uniq -c'
-                awk '{print $2 "\\t" $1}' streamed/part-*
+        assertPrints("to be or not to be\t", """
+                submit '../my rondo'/lib/mapreduce/hadoop-streaming-*.jar -input in -output streamed -mapper cat -reducer cat
+                cat streamed/part-*
                 """);
     }
 

@@ -77,7 +77,12 @@ final class JobReports {
             List<String> arguments =
                     ask(() -> jobs.show(rondoId)).submission().code().arguments();
             boolean staged = arguments.size() > 1 && arguments.get(0).equals(id.toString());
-            files.put(id, staged ? JobSubmissionFiles.getJobConfPath(new Path(arguments.get(1))).toString() : unknownFile(id));
+            files.put(
+                    id,
+                    staged
+                            ? JobSubmissionFiles.getJobConfPath(new Path(arguments.get(1)))
+                                    .toString()
+                            : unknownFile(id));
         }
         return files.get(id);
     }
