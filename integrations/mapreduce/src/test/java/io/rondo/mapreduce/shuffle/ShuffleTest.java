@@ -58,11 +58,10 @@ class ShuffleTest {
     /** Hadoop spills the first file three times or more, and so combines twice; the second one twice at most. */
     @Test
     void aCombinerRunsAsOftenAsInHadoop() throws Exception {
-        words("a", 3_000, 10);
-        words("b", 600, 10);
+        words("a", 11_000, 10);
+        words("b", 5_000, 10);
         Result result = same(job -> {
             job.getConfiguration().setInt(MRJobConfig.IO_SORT_MB, 1);
-            job.getConfiguration().setFloat(MRJobConfig.MAP_SORT_SPILL_PERCENT, 0.1f);
             job.setCombinerClass(WordCount.IntSumReducer.class);
             job.setNumReduceTasks(3);
         }, TaskCounter.MAP_OUTPUT_BYTES, TaskCounter.REDUCE_INPUT_RECORDS);
