@@ -100,6 +100,7 @@ public record StagedJob(Path directory, JobID id, Optional<JobConf> given) {
             conf.addResource(in, "job.xml");
             conf.size(); // reads the stream
             JobFileSystems.adapt(conf);
+            LocalFiles.choose(conf, conf);
             return conf;
         } catch (IOException e) {
             throw unreadable(e);
@@ -109,6 +110,7 @@ public record StagedJob(Path directory, JobID id, Optional<JobConf> given) {
     private static Configuration defaults() {
         Configuration defaults = new Configuration();
         defaults.setClassLoader(StagedJob.class.getClassLoader());
+        LocalFiles.choose(defaults, defaults);
         return defaults;
     }
 
