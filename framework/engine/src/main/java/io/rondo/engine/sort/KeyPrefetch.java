@@ -4,7 +4,7 @@ package io.rondo.engine.sort;
  * Reads sorted records into the cache shortly before they are written: their beginning, middle and end. They lie
  * scattered, and short loops without dependent reads let the misses overlap.
  */
-final class KeyPrefetch {
+public final class KeyPrefetch {
     private static final int BATCH = 64;
 
     private final KeySort.Keys keys;
@@ -17,13 +17,13 @@ final class KeyPrefetch {
     @SuppressWarnings("unused")
     private int touched;
 
-    KeyPrefetch(KeySort.Keys keys, int[] pointers) {
+    public KeyPrefetch(KeySort.Keys keys, int[] pointers) {
         this.keys = keys;
         this.pointers = pointers;
     }
 
     /** The pointer at an index. Those up to {@code end} (exclusive) are sorted, and are asked for next. */
-    int pointer(int index, int end) {
+    public int pointer(int index, int end) {
         if (index >= ahead) {
             read(index, Math.min(BATCH, end - index));
         }

@@ -29,6 +29,8 @@ final class CombiningLane<K, V> implements Lane<K, V> {
     private long records;
     private long partStart;
     private int parts;
+    /** With so many results, combining them again would gain little. */
+    private boolean resultsOverflowed;
     /** Kept, since the mapper may catch it and go on while a part is half combined. */
     private Throwable failure;
 
@@ -78,10 +80,15 @@ final class CombiningLane<K, V> implements Lane<K, V> {
     }
 
     private void keep(K key, V value, int partition) throws IOException {
-        if (results.memory() >= RESULTS_MEMORY) {
-            results.drainTo(sender);
+        if (resultsOverflowed) {
+            direct.add(key, value, partition);
+            return;
         }
         results.add(key, value, partition);
+        if (results.memory() >= RESULTS_MEMORY) {
+            results.drainTo(sender);
+            resultsOverflowed = true;
+        }
     }
 
     @Override

@@ -31,6 +31,7 @@ final class JobCombiner<K, V> {
     private final MapOutputCollector.Context task;
     private final JobConf job;
     private final KeyForm form;
+    private final int partitions;
     private final Class<K> keyClass;
     private final Class<V> valueClass;
     private final Serialized<K> keys;
@@ -51,6 +52,7 @@ final class JobCombiner<K, V> {
         this.task = task;
         this.job = task.getJobConf();
         this.form = form;
+        this.partitions = job.getNumReduceTasks();
         this.keyClass = (Class<K>) job.getMapOutputKeyClass();
         this.valueClass = (Class<V>) job.getMapOutputValueClass();
         this.keys = new Serialized<>(job, keyClass);
@@ -73,15 +75,13 @@ final class JobCombiner<K, V> {
 
     /** Combines all records of a table, and clears it. */
     synchronized void combine(KeyTable<K, V> table, Output<K, V> out) throws IOException, InterruptedException {
-        int[] entries = table.sorted(job.getNumReduceTasks(), order);
-        for (int from = 0, to = 0; from < entries.length; from = to) {
-            int partition = table.partition(entries[from]);
-            while (to < entries.length && table.partition(entries[to]) == partition) {
-                to++;
+        int[][] entries = table.sorted(partitions, order);
+        for (int partition = 0; partition < partitions; partition++) {
+            if (entries[partition].length > 0) {
+                Checked checked = new Checked(out, partition);
+                run(new TableCursor(table, entries[partition], 0, form, grouping), checked);
+                checked.count();
             }
-            Checked checked = new Checked(out, partition);
-            run(new TableCursor(table, entries, from, to, form, grouping), checked);
-            checked.count();
         }
         table.clear();
     }

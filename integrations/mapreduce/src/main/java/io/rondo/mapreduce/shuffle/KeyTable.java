@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Groups records by partition and by the bytes of their keys, so that only distinct keys have to be sorted. A record is
- * encoded at the end of one array, and stays there only as far as it is new. For one thread.
+ * encoded at the end of one array, and stays there only as far as it is new. Records are looked up in batches, so that
+ * their misses of the cache overlap. For one thread.
  *
  * <pre>
  * entry := partition keyLength lastRun key run       one for each distinct key
@@ -43,6 +44,10 @@ final class KeyTable<K, V> implements KeySort.Keys {
     /** Bytes for each key in the slots, and in the arrays for sorting. */
     private static final int KEY_MEMORY = 48;
 
+    private static final int BATCH = 64;
+    /** The bytes of an entry with a word and a number, which may reach into a second line of the cache. */
+    private static final int SHORT_ENTRY = 36;
+
     private final RecordEncoder<K, V> encoder;
     private final ByteOutput arena = new ByteOutput(4 << 10);
     /** Open addressing. The upper half is a key's hash, the lower its entry plus one; 0 is a free slot. */
@@ -51,7 +56,16 @@ final class KeyTable<K, V> implements KeySort.Keys {
     private int[] entries = new int[slots.length / 2];
 
     private int keys;
+    /** Where the batch begins, each of whose records is an entry of its own. */
     private int end;
+
+    private final int[] hashes = new int[BATCH];
+    private final int[] candidates = new int[BATCH];
+    private int batched;
+    private int batchEnd;
+    /** The sum of the bytes that were read ahead. Without it, the compiler would not read them. */
+    @SuppressWarnings("unused")
+    private int touched;
 
     KeyTable(RecordEncoder<K, V> encoder) {
         this.encoder = encoder;
@@ -59,7 +73,7 @@ final class KeyTable<K, V> implements KeySort.Keys {
 
     /** If the record cannot be serialized, the table is unchanged. */
     void add(K key, V value, int partition) throws IOException {
-        int entry = end;
+        int entry = batchEnd;
         arena.position = entry;
         skip(KEY);
         encoder.writeKey(key, arena);
@@ -67,26 +81,13 @@ final class KeyTable<K, V> implements KeySort.Keys {
         skip(VALUE);
         encoder.writeValue(value, arena);
         arena.ensure(Long.BYTES); // so that any byte can be read as the first of a word
-        int keyLength = run - entry - KEY;
-        int valueLength = arena.position - run - VALUE;
-
-        int hash = hash(entry + KEY, keyLength, partition);
-        int mask = slots.length - 1;
-        int slot = hash & mask;
-        for (long taken; (taken = slots[slot]) != 0; slot = (slot + 1) & mask) {
-            int known = (int) taken - 1;
-            if ((int) (taken >>> Integer.SIZE) == hash
-                    && get(known + KEY_LENGTH) == keyLength
-                    && get(known + PARTITION) == partition
-                    && same(known + KEY, entry + KEY, keyLength)) {
-                addValue(known, run + VALUE, valueLength);
-                return;
-            }
-        }
-        slots[slot] = (long) hash << Integer.SIZE | (entry + 1);
         set(entry + PARTITION, partition);
-        set(entry + KEY_LENGTH, keyLength);
-        addKey(entry, run, valueLength);
+        set(entry + KEY_LENGTH, run - entry - KEY);
+        set(run + VALUE_LENGTH, arena.position - run - VALUE);
+        batchEnd = arena.position;
+        if (++batched == BATCH) {
+            insertBatch();
+        }
     }
 
     private void skip(int count) {
@@ -94,8 +95,61 @@ final class KeyTable<K, V> implements KeySort.Keys {
         arena.position += count;
     }
 
-    private void addKey(int entry, int run, int valueLength) {
-        endWithRun(entry, run, valueLength);
+    private void insertBatch() {
+        readAhead();
+        for (int i = 0, record = end; i < batched; i++) {
+            int next = after(record);
+            insert(record, hashes[i]);
+            record = next;
+        }
+        batched = 0;
+        batchEnd = end;
+    }
+
+    /** Hashes the keys of the batch, and brings the slots and entries that they will meet into the cache. */
+    private void readAhead() {
+        for (int i = 0, record = end; i < batched; i++, record = after(record)) {
+            hashes[i] = hash(offset(record), length(record), partition(record));
+        }
+        for (int i = 0; i < batched; i++) {
+            candidates[i] = (int) slots[hashes[i] & (slots.length - 1)];
+        }
+        byte[] bytes = arena.bytes;
+        int sum = 0;
+        for (int i = 0; i < batched; i++) {
+            sum += bytes[candidates[i]] + bytes[Math.min(candidates[i] + SHORT_ENTRY, end)];
+        }
+        touched += sum;
+    }
+
+    private int after(int record) {
+        int run = firstRun(record);
+        return valueOffset(run) + valueLength(run);
+    }
+
+    private void insert(int record, int hash) {
+        int keyLength = length(record);
+        int run = firstRun(record);
+        int mask = slots.length - 1;
+        int slot = hash & mask;
+        for (long taken; (taken = slots[slot]) != 0; slot = (slot + 1) & mask) {
+            int known = (int) taken - 1;
+            if ((int) (taken >>> Integer.SIZE) == hash
+                    && length(known) == keyLength
+                    && partition(known) == partition(record)
+                    && same(offset(known), offset(record), keyLength)) {
+                addValue(known, valueOffset(run), valueLength(run));
+                return;
+            }
+        }
+        slots[slot] = (long) hash << Integer.SIZE | (end + 1);
+        addKey(record);
+    }
+
+    private void addKey(int record) {
+        int entry = end;
+        System.arraycopy(arena.bytes, record, arena.bytes, entry, after(record) - record);
+        endWithRun(entry, firstRun(entry), valueLength(firstRun(entry)));
         entries[keys++] = entry;
         if (keys == entries.length) {
             grow();
@@ -180,42 +234,43 @@ final class KeyTable<K, V> implements KeySort.Keys {
     }
 
     boolean isEmpty() {
-        return keys == 0;
+        return batchEnd == 0;
     }
 
     /** About the bytes that the records take. */
     long memory() {
-        return end + (long) keys * KEY_MEMORY;
+        return batchEnd + (long) keys * KEY_MEMORY;
     }
 
     void clear() {
         Arrays.fill(slots, 0);
         keys = 0;
         end = 0;
+        batchEnd = 0;
     }
 
-    /** The entries by partition and key. Keys that tie are in the order of their first records. */
-    int[] sorted(int partitions, Optional<EncodedOrder> order) {
-        int[] places = new int[partitions + 1];
+    /** The entries of each partition, by key. Keys that tie are in the order of their first records. */
+    int[][] sorted(int partitions, Optional<EncodedOrder> order) {
+        insertBatch();
+        int[] counts = new int[partitions];
         for (int i = 0; i < keys; i++) {
-            places[partition(entries[i]) + 1]++;
+            counts[partition(entries[i])]++;
         }
-        for (int partition = 1; partition < partitions; partition++) {
-            places[partition] += places[partition - 1];
-        }
-        int[] sorted = new int[keys];
-        for (int i = 0; i < keys; i++) {
-            sorted[places[partition(entries[i])]++] = entries[i];
+        int[][] sorted = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
+        for (int i = keys - 1; i >= 0; i--) {
+            int partition = partition(entries[i]);
+            sorted[partition][--counts[partition]] = entries[i];
         }
         KeySort sort = KeySort.of(this, order);
-        for (int partition = 0; partition < partitions; partition++) {
-            sort.sort(sorted, partition == 0 ? 0 : places[partition - 1], places[partition]);
+        for (int[] ofPartition : sorted) {
+            sort.sort(ofPartition, 0, ofPartition.length);
         }
         return sorted;
     }
 
     /** Sends all records as they are, and clears the table. */
     void drainTo(Sender sender) {
+        insertBatch();
         for (int i = 0; i < keys; i++) {
             int entry = entries[i];
             for (int run = firstRun(entry); run != NO_RUN; run = nextRun(run)) {
@@ -248,7 +303,12 @@ final class KeyTable<K, V> implements KeySort.Keys {
         return get(entry + KEY_LENGTH);
     }
 
-    int partition(int entry) {
+    @Override
+    public int recordLength(int entry) {
+        return length(entry) + VALUE;
+    }
+
+    private int partition(int entry) {
         return get(entry + PARTITION);
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.mapreduce.shuffle;
 
+import io.rondo.engine.sort.KeyPrefetch;
 import io.rondo.plan.bytes.ByteOutput;
 import org.apache.hadoop.io.RawComparator;
 
@@ -13,7 +14,7 @@ final class TableCursor {
 
     private final KeyTable<?, ?> table;
     private final int[] entries;
-    private final int end;
+    private final KeyPrefetch ahead;
     private final KeyForm form;
     private final RawComparator<?> grouping;
     private final ByteOutput nextKey = new ByteOutput(64);
@@ -27,15 +28,15 @@ final class TableCursor {
     private boolean groupsWithNextKey;
 
     /**
-     * Stands before {@code entries[from..to)}.
+     * Stands before the entry with the index {@code from}.
      *
      * @param grouping null if each distinct key is a group
      */
-    TableCursor(KeyTable<?, ?> table, int[] entries, int from, int to, KeyForm form, RawComparator<?> grouping) {
+    TableCursor(KeyTable<?, ?> table, int[] entries, int from, KeyForm form, RawComparator<?> grouping) {
         this.table = table;
         this.entries = entries;
         this.index = from - 1;
-        this.end = to;
+        this.ahead = new KeyPrefetch(table, entries);
         this.form = form;
         this.grouping = grouping;
     }
@@ -51,12 +52,11 @@ final class TableCursor {
 
     private boolean nextValue() {
         if (nextRun == KeyTable.NO_RUN) {
-            if (index + 1 == end) {
+            if (index + 1 == entries.length) {
                 return false;
             }
-            index++;
+            nextRun = table.firstRun(ahead.pointer(++index, entries.length));
             readKey();
-            nextRun = table.firstRun(entries[index]);
         }
         valueOffset = table.valueOffset(nextRun);
         valueLength = table.valueLength(nextRun);
@@ -69,7 +69,7 @@ final class TableCursor {
         unpack(entries[index], key);
         if (grouping != null) {
             groupsWithItself = isInGroup(key);
-            groupsWithNextKey = index + 1 < end && isInGroup(unpack(entries[index + 1], nextKey));
+            groupsWithNextKey = index + 1 < entries.length && isInGroup(unpack(entries[index + 1], nextKey));
         }
     }
 
@@ -99,7 +99,7 @@ final class TableCursor {
 
     /** Another cursor at the current record. */
     TableCursor copy() {
-        TableCursor copy = new TableCursor(table, entries, index + 1, end, form, grouping);
+        TableCursor copy = new TableCursor(table, entries, index + 1, form, grouping);
         copy.readKey();
         copy.nextRun = nextRun;
         copy.repeatsLeft = repeatsLeft;
