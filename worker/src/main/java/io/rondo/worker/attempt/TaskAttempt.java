@@ -119,8 +119,12 @@ final class TaskAttempt implements TaskHost {
                     ? new RawPartitionInput(this, receive.shuffle(), shuffles)
                     : new PartitionInput(this, receive, shuffles);
         }
-        InputSplit split = code.file().splits().get(graph.split(stage, id.task()));
+        InputSplit split = split();
         return new SplitInput(this, graph.plan().inputs().get(split.input()), split, services.storages());
+    }
+
+    private InputSplit split() {
+        return code.file().splits().get(graph.split(stage, id.task()));
     }
 
     private Report runPipeline() throws Exception {
@@ -147,6 +151,9 @@ final class TaskAttempt implements TaskHost {
         }
         DataSettings settings =
                 new DataSettings(services.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
+        if (!(head.operation() instanceof Operation.Receive)) {
+            settings = settings.forSplitOf(split().length());
+        }
         return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
     }
 

@@ -11,8 +11,13 @@ import java.nio.file.Path;
  * @param share the budget for tables and for segments in memory
  * @param foldArena the bytes of keys that are folded in memory
  * @param fanIn how many segments are merged at once
+ * @param splitBytes the length of the attempt's split; 0 if it has none
  */
-public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
+public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn, long splitBytes) {
+    public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
+        this(memoryBytes, scratch, share, foldArena, fanIn, 0);
+    }
+
     /** Open segments take up to a quarter of the memory. With the default heap that is enough for all maps of 10 GB. */
     public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share) {
         this(memoryBytes, scratch, share, MIN_ARENA, (int)
@@ -32,6 +37,8 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
     /** Holds the records of a split of the default size, so that they are sorted once and need no merge. */
     private static final int MAX_SORT_ARENA = 80 << 20;
 
+    /** Arenas for larger splits have few sizes, since attempts pass on those of equal size. */
+    private static final int ARENA_STEP = 16 << 20;
     /** Memory of an open segment in a merge: a block and the read-ahead. */
     private static final int OPEN_SEGMENT = 256 << 10;
 
@@ -46,13 +53,18 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
      */
     public DataSettings fixedBy(JobSizes sizes) {
         return new DataSettings(
-                memoryBytes, scratch, share, Math.max(MIN_ARENA, sizes.foldBuffer()), sizes.mergeWidth());
+                memoryBytes, scratch, share, Math.max(MIN_ARENA, sizes.foldBuffer()), sizes.mergeWidth(), splitBytes);
+    }
+
+    /** For an attempt that reads a split of this length. */
+    public DataSettings forSplitOf(long bytes) {
+        return new DataSettings(memoryBytes, scratch, share, foldArena, fanIn, bytes);
     }
 
     /** For one of the shuffles that a task sends. Two may have a whole arena each. */
     public DataSettings sharedBy(int shuffles) {
         return new DataSettings(
-                memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn);
+                memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn, splitBytes);
     }
 
     /** The bytes of records that can be sorted in memory in any case. */
@@ -60,8 +72,12 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
         return Math.min(FIRST_SORT_ARENA, largestSortArena());
     }
 
-    /** The same if the {@link #share} grants more. */
+    /** The same if the {@link #share} grants more. A larger split, such as a block of HDFS, gets its own size if it fits. */
     public int largestSortArena() {
+        long ofSplit = (splitBytes + splitBytes / 16 + ARENA_STEP) / ARENA_STEP * ARENA_STEP;
+        if (ofSplit > MAX_SORT_ARENA && ofSplit <= Math.min(2 * MAX_SORT_ARENA, memoryBytes / 3)) {
+            return (int) ofSplit;
+        }
         return (int) Math.max(MIN_ARENA, Math.min(MAX_SORT_ARENA, memoryBytes / 4));
     }
 

@@ -59,7 +59,10 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         if (arena.position < entries * ENTRY_MEMORY) {
             return false;
         }
-        int larger = Math.min(settings.largestSortArena(), GROWTH * arena.capacity());
+        int larger = GROWTH * arena.capacity();
+        if (larger > settings.largestSortArena() / 2) {
+            larger = settings.largestSortArena();
+        }
         if (larger == arena.capacity() || !settings.share().acquire(2L * (larger - arena.capacity()))) {
             return false;
         }
