@@ -75,7 +75,7 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
     /** The same if the {@link #share} grants more. A larger split, such as a block of HDFS, gets its own size if it fits. */
     public int largestSortArena() {
         long ofSplit = (splitBytes + splitBytes / 16 + ARENA_STEP) / ARENA_STEP * ARENA_STEP;
-        if (ofSplit > MAX_SORT_ARENA && ofSplit <= Math.min(2 * MAX_SORT_ARENA, memoryBytes / 3)) {
+        if (ofSplit > MAX_SORT_ARENA && ofSplit <= Math.min(2 * MAX_SORT_ARENA, memoryBytes / 2)) {
             return (int) ofSplit;
         }
         return (int) Math.max(MIN_ARENA, Math.min(MAX_SORT_ARENA, memoryBytes / 4));

@@ -1,5 +1,6 @@
 package io.rondo.mapreduce.launch;
 
+import io.rondo.mapreduce.job.LocalFiles;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
@@ -43,6 +44,7 @@ final class ClientDefaults {
         Configuration site = new Configuration();
         Configuration given = new Configuration(false);
         given.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
+        LocalFiles.choose(site, given);
         launch.settings().given().forEach(given::set);
         if (launch.settings().has(SettingKey.QUEUE)) { // or the site's queue would win over --queue
             given.set(MRJobConfig.QUEUE_NAME, launch.settings().text(SettingKey.QUEUE));
