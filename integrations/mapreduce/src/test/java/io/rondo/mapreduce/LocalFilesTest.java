@@ -43,7 +43,8 @@ class LocalFilesTest {
                 out.write(new byte[100_000]);
             }
             ours.setPermission(folder, new FsPermission((short) 01750));
-            assertEquals("rwxr-x--T", hadoops.getFileStatus(folder).getPermission().toString());
+            assertEquals(
+                    "rwxr-x--T", hadoops.getFileStatus(folder).getPermission().toString());
             Files.createSymbolicLink(directory.resolve("link"), directory.resolve("a b/file"));
             for (Path path : List.of(folder, file, new Path(directory.toString(), "link"))) {
                 assertEquals(described(hadoops.getFileStatus(path)), described(ours.getFileStatus(path)));

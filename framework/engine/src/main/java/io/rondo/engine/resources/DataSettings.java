@@ -13,7 +13,8 @@ import java.nio.file.Path;
  * @param fanIn how many segments are merged at once
  * @param splitBytes the length of the attempt's split; 0 if it has none
  */
-public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn, long splitBytes) {
+public record DataSettings(
+        long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn, long splitBytes) {
     public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
         this(memoryBytes, scratch, share, foldArena, fanIn, 0);
     }
@@ -64,7 +65,12 @@ public record DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share sh
     /** For one of the shuffles that a task sends. Two may have a whole arena each. */
     public DataSettings sharedBy(int shuffles) {
         return new DataSettings(
-                memoryBytes / shuffles, scratch, share, Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)), fanIn, splitBytes);
+                memoryBytes / shuffles,
+                scratch,
+                share,
+                Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)),
+                fanIn,
+                splitBytes);
     }
 
     /** The bytes of records that can be sorted in memory in any case. */

@@ -64,7 +64,8 @@ class OwnOrderTest {
 
     @Test
     void anOrderThatContradictsItselfLosesNoRecord() throws IOException {
-        ShuffleShape<RawKey, ByteView> shape = shape(Optional.of((a, aAt, aLength, b, bAt, bLength) -> random.nextInt()));
+        ShuffleShape<RawKey, ByteView> shape =
+                shape(Optional.of((a, aAt, aLength, b, bAt, bLength) -> random.nextInt()));
         List<Sent> sent = new ArrayList<>();
         List<MapOutput> maps = maps(shape, sent);
         for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -81,7 +82,8 @@ class OwnOrderTest {
         List<MapOutput> maps = maps(shape, sent);
         Comparator<Sent> byKey = (a, b) -> order.orElse(BYTES).compare(a.key, 0, a.key.length, b.key, 0, b.key.length);
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            assertEquals(expected(sent, partition, byKey), merged(shape, maps, partition, sent), "-Drondo.seed=" + SEED);
+            assertEquals(
+                    expected(sent, partition, byKey), merged(shape, maps, partition, sent), "-Drondo.seed=" + SEED);
         }
         assertEquals(0, TestSegments.files(directory.resolve("scratch")));
     }
@@ -140,7 +142,8 @@ class OwnOrderTest {
         RawKey key = new RawKey();
         key.partition = record.partition;
         key.bytes.set(record.key, 0, record.key.length);
-        builder.emit(key, new ByteView(ByteBuffer.allocate(4).putInt(record.number).array()));
+        builder.emit(
+                key, new ByteView(ByteBuffer.allocate(4).putInt(record.number).array()));
     }
 
     private List<Integer> merged(ShuffleShape<?, ?> shape, List<MapOutput> maps, int partition, List<Sent> sent)

@@ -55,7 +55,8 @@ public final class LocalFiles extends LocalFileSystem {
             long blockSize,
             Progressable progress)
             throws IOException {
-        return super.create(file, permission, overwrite, Math.max(bufferSize, BUFFER), replication, blockSize, progress);
+        return super.create(
+                file, permission, overwrite, Math.max(bufferSize, BUFFER), replication, blockSize, progress);
     }
 
     /** What goes wrong is left to the original, so that it fails in the same way. */

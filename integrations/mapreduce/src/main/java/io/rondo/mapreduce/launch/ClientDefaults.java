@@ -1,12 +1,12 @@
 package io.rondo.mapreduce.launch;
 
-import io.rondo.mapreduce.job.LocalFiles;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.client.engine.MainLauncher.Launch;
 import io.rondo.mapreduce.client.Refusals;
 import io.rondo.mapreduce.client.RondoProvider;
+import io.rondo.mapreduce.job.LocalFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

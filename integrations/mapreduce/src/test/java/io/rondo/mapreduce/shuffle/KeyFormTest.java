@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.hadoop.io.BooleanWritable;
 import org.apache.hadoop.io.ByteWritable;
 import org.apache.hadoop.io.BytesWritable;
+import org.apache.hadoop.io.DataOutputBuffer;
 import org.apache.hadoop.io.DoubleWritable;
 import org.apache.hadoop.io.FloatWritable;
 import org.apache.hadoop.io.IntWritable;
@@ -26,7 +27,6 @@ import org.apache.hadoop.io.VIntWritable;
 import org.apache.hadoop.io.VLongWritable;
 import org.apache.hadoop.io.Writable;
 import org.apache.hadoop.io.WritableComparator;
-import org.apache.hadoop.io.DataOutputBuffer;
 import org.apache.hadoop.mapred.JobConf;
 import org.junit.jupiter.api.Test;
 
@@ -171,12 +171,12 @@ class KeyFormTest {
     /** Its comparator's constructor does not say how it compares. */
     static final class Reversed extends Text {
         static {
-            Order order = new Order();
+            Signed order = new Signed();
             order.sign = -1;
             WritableComparator.define(Reversed.class, order);
         }
 
-        static final class Order extends Text.Comparator {
+        static final class Signed extends Text.Comparator {
             int sign = 1;
 
             @Override

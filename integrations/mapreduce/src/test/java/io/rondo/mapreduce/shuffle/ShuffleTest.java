@@ -60,12 +60,16 @@ class ShuffleTest {
     void aCombinerRunsAsOftenAsInHadoop() throws Exception {
         words("a", 11_000, 10);
         words("b", 5_000, 10);
-        Result result = same(job -> {
-            job.getConfiguration().setInt(MRJobConfig.IO_SORT_MB, 1);
-            job.setCombinerClass(WordCount.IntSumReducer.class);
-            job.setNumReduceTasks(3);
-        }, TaskCounter.MAP_OUTPUT_BYTES, TaskCounter.REDUCE_INPUT_RECORDS);
-        assertTrue(counter(result, TaskCounter.COMBINE_INPUT_RECORDS) > counter(result, TaskCounter.MAP_OUTPUT_RECORDS));
+        Result result = same(
+                job -> {
+                    job.getConfiguration().setInt(MRJobConfig.IO_SORT_MB, 1);
+                    job.setCombinerClass(WordCount.IntSumReducer.class);
+                    job.setNumReduceTasks(3);
+                },
+                TaskCounter.MAP_OUTPUT_BYTES,
+                TaskCounter.REDUCE_INPUT_RECORDS);
+        assertTrue(
+                counter(result, TaskCounter.COMBINE_INPUT_RECORDS) > counter(result, TaskCounter.MAP_OUTPUT_RECORDS));
     }
 
     @Test
@@ -129,8 +133,12 @@ class ShuffleTest {
     @Test
     void aJobWithoutSplitsHasAFileForEachReducer() throws Exception {
         input();
-        assertEquals(2, sameWithAllCounters(job -> job.setNumReduceTasks(2)).records().size());
-        assertEquals(0, sameWithAllCounters(job -> job.setNumReduceTasks(0)).records().size());
+        assertEquals(
+                2,
+                sameWithAllCounters(job -> job.setNumReduceTasks(2)).records().size());
+        assertEquals(
+                0,
+                sameWithAllCounters(job -> job.setNumReduceTasks(0)).records().size());
     }
 
     @Test
@@ -164,7 +172,8 @@ class ShuffleTest {
         Files.writeString(input().resolve("a"), "b\n");
         Configuration conf = SameAsHadoop.conf("rondo", directory);
         conf.setInt(MRJobConfig.MAP_MAX_ATTEMPTS, 1);
-        Job job = wordCount(conf, new org.apache.hadoop.fs.Path(directory.resolve("out").toUri()));
+        Job job = wordCount(
+                conf, new org.apache.hadoop.fs.Path(directory.resolve("out").toUri()));
         job.setPartitionerClass(FirstOrThird.class);
         job.setNumReduceTasks(2);
         assertFalse(job.waitForCompletion(false));
