@@ -70,7 +70,7 @@ class OwnOrderTest {
         List<MapOutput> maps = maps(shape, sent);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             assertEquals(
-                    expected(sent, partition, (a, b) -> 0),
+                    expected(sent, partition, Comparator.comparing(Sent::number)),
                     merged(shape, maps, partition, sent).stream().sorted().toList(),
                     "-Drondo.seed=" + SEED);
         }
