@@ -29,6 +29,7 @@ final class CommandList {
 
     private static final List<Entry> ALL = List.of(
             parsed("submit", "runs a job from a source file, a directory or a jar", SubmitCommand::new),
+            parsed("stream", "runs any commands as mapper and reducer", StreamCommand::new),
             parsed("show", "prints a file's columns and first rows, and a record that reads it", ShowCommand::new),
             foreign("new-job", "makes a Maven project for a job, with tests", "--update"),
             parsed("recover", "finishes or undoes a run that died without a cluster", RecoverCommand::new),

@@ -54,6 +54,8 @@ final class CompletionScript {
         at(SUBMIT).files = true;
         at(SUBMIT + " *").files = true;
         at(ROOT + " show").files = true;
+        at(ROOT + " stream").files = true;
+        at(ROOT + " stream *").files = true;
         new ExamplePrograms()
                 .all()
                 .forEach(example -> at(SUBMIT + " " + SubmitCommand.EXAMPLES).offer(example.name(), example.purpose()));

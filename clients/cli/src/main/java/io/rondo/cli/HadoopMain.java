@@ -57,9 +57,11 @@ final class HadoopMain {
      */
     static Optional<MainLauncher.Main> find(String className, List<Path> classPath, ClassLoader loader)
             throws IOException {
-        if (classPath.isEmpty() || !mayBeMain(className, loader)) {
-            return Optional.empty();
-        }
+        return classPath.isEmpty() || !mayBeMain(className, loader) ? Optional.empty() : load(className, classPath);
+    }
+
+    /** Empty if the class has no main method, or Hadoop is not installed. */
+    static Optional<MainLauncher.Main> load(String className, List<Path> classPath) throws IOException {
         MainLauncher launcher;
         try {
             ClassLoader all = Integrations.installed().extend(HadoopMain.class.getClassLoader());
@@ -104,6 +106,10 @@ final class HadoopMain {
                 throw refusal("--" + option, className, advice);
             }
         });
+        checkSettings(line, className);
+    }
+
+    static void checkSettings(CommandLine line, String className) {
         for (String setting : line.hasOption("D") ? line.getOptionValues("D") : new String[0]) {
             SETTINGS.forEach((key, advice) -> {
                 if (setting.startsWith(key.key() + "=")) {

@@ -263,6 +263,7 @@ public final class SubmitCommand extends Command {
                     properties,
                     settings,
                     onCluster ? Optional.empty() : Optional.of(engine),
+                    onCluster,
                     line.hasOption("quiet"),
                     interruption::handOver));
             return succeeded ? ExitCode.SUCCEEDED : ExitCode.FAILED;
@@ -443,7 +444,7 @@ public final class SubmitCommand extends Command {
         return new Arguments(classPath, files, words.get(1), words.subList(2, words.size()));
     }
 
-    private static void divideSettings(CommandLine line, Map<String, String> engine, Map<String, String> job) {
+    static void divideSettings(CommandLine line, Map<String, String> engine, Map<String, String> job) {
         String[] given = line.getOptionValues("D");
         for (String setting : given == null ? new String[0] : given) {
             int equals = setting.indexOf('=');

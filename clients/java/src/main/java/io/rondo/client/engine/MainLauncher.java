@@ -33,7 +33,7 @@ public interface MainLauncher {
     /**
      * @param files for the tasks of each job
      * @param properties of the other framework
-     * @param engine starts one that ends with this process; empty for the cluster of the settings
+     * @param engine starts the one that runs the jobs; empty to connect to the cluster of the settings
      * @param takeOver makes the end of the process the launcher's affair, and returns what removes the jars and files
      */
     record Launch(
@@ -42,6 +42,7 @@ public interface MainLauncher {
             Map<String, String> properties,
             Settings settings,
             Optional<Supplier<Engine>> engine,
+            boolean onCluster,
             boolean quiet,
             Supplier<Runnable> takeOver) {}
 }

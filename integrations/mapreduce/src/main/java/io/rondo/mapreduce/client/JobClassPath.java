@@ -55,7 +55,7 @@ final class JobClassPath implements AutoCloseable {
     }
 
     /** The local files of the jars, once the job is staged. Embedded tasks need none that the submitter has loaded. */
-    Jars staged() throws IOException {
+    Jars staged(org.apache.hadoop.fs.Path staging) throws IOException {
         Set<Path> jobJars = new LinkedHashSet<>();
         Set<Path> libraries = new LinkedHashSet<>();
         if (jobJar != null) {
@@ -65,7 +65,9 @@ final class JobClassPath implements AutoCloseable {
             Path file =
                     local ? Path.of(named.toUri().getPath()).toAbsolutePath().normalize() : null;
             // Programs remove a jar that they have made as soon as it is staged.
-            jobJars.add(local && isLoaded(file) ? file : local(conf.get(MRJobConfig.JAR)));
+            // The name of the copy lacks its file system, which need not be the default one.
+            String copy = new org.apache.hadoop.fs.Path(staging, conf.get(MRJobConfig.JAR)).toString();
+            jobJars.add(local && isLoaded(file) ? file : local(copy));
         }
         Sessions.Launcher launcher = Sessions.launcher();
         if (launcher != null && !embedded) {

@@ -161,7 +161,7 @@ final class Submission {
     }
 
     private Engine.PreparedJob prepare(StagedJob job, String loan) throws IOException {
-        JobClassPath.Jars jars = classPath.staged();
+        JobClassPath.Jars jars = classPath.staged(job.directory());
         try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
             JobRequest plain = JobRequest.of(
                     new LoadedProgram(new HadoopProgram(), loader),

@@ -52,9 +52,8 @@ final class ClientDefaults {
         launch.properties().forEach(given::set);
 
         // As on a cluster of Hadoop. A path without a scheme would otherwise name another file on each worker.
-        boolean inStore = launch.engine().isEmpty()
-                && given.get(FileSystem.FS_DEFAULT_NAME_KEY) == null
-                && !namesFileSystem(site);
+        boolean inStore =
+                launch.onCluster() && given.get(FileSystem.FS_DEFAULT_NAME_KEY) == null && !namesFileSystem(site);
         if (inStore) {
             String first = launch.settings().text(SettingKey.CLUSTER).split(",", -1)[0];
             given.set(FileSystem.FS_DEFAULT_NAME_KEY, "rondo://" + first.strip());

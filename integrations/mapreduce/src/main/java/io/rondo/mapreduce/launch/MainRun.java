@@ -106,6 +106,9 @@ final class MainRun implements MainLauncher.Main {
     }
 
     private static void report(Throwable failure, boolean inStore) {
+        if (failure instanceof RondoException known) {
+            throw known;
+        }
         causes(failure).filter(Refusals.Refused.class::isInstance).findFirst().ifPresent(refused -> {
             throw asError(refused);
         });

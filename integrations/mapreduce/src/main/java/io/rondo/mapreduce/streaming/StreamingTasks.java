@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.streaming;
 
-import io.rondo.mapreduce.streaming.StreamCommand.Role;
+import io.rondo.mapreduce.streaming.CommandRun.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -30,15 +30,15 @@ public final class StreamingTasks {
     public static void replace(JobConf conf, Path files) {
         if (uses(conf, "mapred.map.runner.class", "PipeMapRunner") && uses(conf, "mapred.mapper.class", "PipeMapper")) {
             conf.setMapRunnerClass(CommandMapper.class);
-            conf.set(StreamCommand.FILES, files.toString());
+            conf.set(CommandRun.FILES, files.toString());
         }
         if (uses(conf, "mapred.combiner.class", "PipeCombiner") && Role.COMBINE.hasCommand(conf)) {
             conf.setCombinerClass(CommandCombiner.class);
-            conf.set(StreamCommand.FILES, files.toString());
+            conf.set(CommandRun.FILES, files.toString());
         }
         if (uses(conf, "mapred.reducer.class", "PipeReducer") && Role.REDUCE.hasCommand(conf)) {
             conf.setReducerClass(CommandReducer.class);
-            conf.set(StreamCommand.FILES, files.toString());
+            conf.set(CommandRun.FILES, files.toString());
         }
     }
 
@@ -60,7 +60,7 @@ public final class StreamingTasks {
             boolean lines = conf.getClass("mapred.input.format.class", TextInputFormat.class) == TextInputFormat.class;
             boolean withoutKeys = Role.MAP.writerClass(conf) == TextInputWriter.class
                     && conf.getBoolean("stream.map.input.ignoreKey", lines);
-            try (StreamCommand command = StreamCommand.start(Role.MAP, conf, output, reporter)) {
+            try (CommandRun command = CommandRun.start(Role.MAP, conf, output, reporter)) {
                 Object key = input.createKey();
                 Object value = input.createValue();
                 while (input.next(key, value)) {
@@ -76,7 +76,7 @@ public final class StreamingTasks {
 
     static class CommandReducer implements Reducer<Object, Object, Object, Object> {
         private JobConf conf;
-        private StreamCommand command;
+        private CommandRun command;
         /** Hadoop closes a reducer after a failure too. */
         private boolean failed;
 
@@ -94,7 +94,7 @@ public final class StreamingTasks {
                 throws IOException {
             failed = true;
             if (command == null) {
-                command = StreamCommand.start(role(), conf, out, reporter);
+                command = CommandRun.start(role(), conf, out, reporter);
             }
             while (values.hasNext()) {
                 Object value = values.next();
@@ -108,9 +108,9 @@ public final class StreamingTasks {
         public void close() throws IOException {
             if (command == null && !failed) {
                 // As in Hadoop, the command runs for an empty partition too, but its output is dropped.
-                command = StreamCommand.start(role(), conf, (key, value) -> {}, Reporter.NULL);
+                command = CommandRun.start(role(), conf, (key, value) -> {}, Reporter.NULL);
             }
-            try (StreamCommand ending = command) {
+            try (CommandRun ending = command) {
                 if (!failed) {
                     ending.finish();
                 }

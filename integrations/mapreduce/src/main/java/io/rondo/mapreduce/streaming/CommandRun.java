@@ -33,7 +33,7 @@ import org.apache.hadoop.util.ReflectionUtils;
 import org.apache.hadoop.yarn.util.Apps;
 
 /** One run of a mapper's, combiner's or reducer's command, as the settings {@code stream.*} describe it. */
-final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCloseable {
+final class CommandRun implements RunningCommand.Task<PrintedRecords>, AutoCloseable {
     /** Names the directory with the files that the command finds in its own. */
     static final String FILES = "mapreduce.rondo.stream.files";
 
@@ -77,7 +77,7 @@ final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCl
     private InputWriter<Object, Object> writer;
     private long printed;
 
-    private StreamCommand(Role role, JobConf conf, OutputCollector<Object, Object> collector, Reporter reporter) {
+    private CommandRun(Role role, JobConf conf, OutputCollector<Object, Object> collector, Reporter reporter) {
         this.role = role;
         this.conf = conf;
         this.collector = collector;
@@ -85,9 +85,9 @@ final class StreamCommand implements RunningCommand.Task<PrintedRecords>, AutoCl
     }
 
     @SuppressWarnings("unchecked")
-    static StreamCommand start(Role role, JobConf conf, OutputCollector<Object, Object> collector, Reporter reporter)
+    static CommandRun start(Role role, JobConf conf, OutputCollector<Object, Object> collector, Reporter reporter)
             throws IOException {
-        StreamCommand command = new StreamCommand(role, conf, collector, reporter);
+        CommandRun command = new CommandRun(role, conf, collector, reporter);
         command.running = RunningCommand.start(command.describe(), command.files(), command);
         try {
             command.writer = (InputWriter<Object, Object>) ReflectionUtils.newInstance(role.writerClass(conf), conf);
