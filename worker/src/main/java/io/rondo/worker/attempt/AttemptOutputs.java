@@ -48,6 +48,9 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     /** A file up to this size is closed while the next ones are written. A larger one would hold too much memory. */
     private static final int SMALL_FILE_BYTES = 256 << 10;
 
+    /** A server that is down takes minutes to fail each abort. */
+    private static final int MAX_FAILED_ABORTS_IN_A_ROW = 3;
+
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobSubmission submission;
@@ -289,11 +292,16 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private void abortUploads() {
         boolean interrupted = Thread.interrupted(); // as a cancelled attempt is, which could send no request
         try {
-            for (DiskWaits.Step abort : aborts) {
-                abort.run();
+            int failedInARow = 0;
+            for (int i = 0; i < aborts.size() && failedInARow < MAX_FAILED_ABORTS_IN_A_ROW; i++) {
+                try {
+                    aborts.get(i).run();
+                    failedInARow = 0;
+                } catch (IOException | RuntimeException e) {
+                    failedInARow++;
+                    LOG.debug("{}: an upload is left for the job's cleaning: {}", id, e.toString());
+                }
             }
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("{}: an upload is left for the job's cleaning: {}", id, e.toString());
         } finally {
             aborts.clear();
             if (interrupted) {

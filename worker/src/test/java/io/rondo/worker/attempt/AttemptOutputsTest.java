@@ -24,13 +24,21 @@ import io.rondo.plan.Plans;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.StageGraph;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.plan.storage.BucketStorage.Upload;
 import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +87,10 @@ class AttemptOutputsTest {
             ForeignOutput.Owner owner = new ForeignOutput.Owner("submission", "j1-1");
             new ForeignOutput(storages.output(target.uri()), target, owner).reserve();
         }
+        return outputs(plan, targets, storages);
+    }
+
+    private AttemptOutputs outputs(JobPlan plan, List<OutputTarget> targets, Storages storages) {
         ProgramCode code = new ProgramCode("Program", List.of(), List.of());
         JobSubmission submission =
                 new JobSubmission("submission", "name", "user", code, "", "/job", 1, 0, targets, Map.of());
@@ -139,6 +151,47 @@ class AttemptOutputsTest {
                             .map(files -> files.files().get(0).name())
                             .toList());
         }
+    }
+
+    /** Gives up an attempt with uploads called 0 to 9, and returns those whose abort was tried. */
+    private List<String> triedAborts(Set<String> failing) throws IOException {
+        List<String> tried = new ArrayList<>();
+        Iterator<String> ids = IntStream.range(0, 10).mapToObj(String::valueOf).iterator();
+        BucketStorage bucket = implement(BucketStorage.class, (self, method, arguments) -> {
+            if (method.getName().equals("beginUpload")) {
+                Upload upload = new Upload((String) arguments[0], ids.next());
+                return implement(PendingFile.class, (file, asked, none) -> upload);
+            } else if (method.getName().equals("abort")) {
+                String id = ((Upload) arguments[0]).id();
+                tried.add(id);
+                if (failing.contains(id)) {
+                    throw new IOException("the server fails");
+                }
+            }
+            return "s3://bucket/out/part";
+        });
+        JobPlan plan = Plans.define((described, args) -> describe(described, List.of(new Broken(true))), List.of());
+        OutputTarget target = new OutputTarget(plan.outputs().get(0).name(), "s3://bucket/out", false);
+        try (AttemptOutputs outputs = outputs(plan, List.of(target), Storages.localAnd(scheme -> bucket))) {
+            while (ids.hasNext()) {
+                outputs.create(0, "part-m-00000");
+            }
+        }
+        return tried;
+    }
+
+    private static <T> T implement(Class<T> type, InvocationHandler calls) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    @Test
+    void anAbortThatFailsDoesNotKeepOtherUploadsPending() throws IOException {
+        assertEquals(10, triedAborts(Set.of("0", "1", "4", "7")).size());
+    }
+
+    @Test
+    void abortsEndWhenTheServerKeepsFailing() throws IOException {
+        assertEquals(List.of("0", "1", "2", "3"), triedAborts(Set.of("1", "2", "3")));
     }
 
     @Test
