@@ -16,6 +16,8 @@ final class TableDirectories {
     private static final String HUDI = ".hoodie";
     private static final String ICEBERG = "metadata";
 
+    private static final String ICEBERG_TABLE = "an Iceberg table";
+
     /** Where Iceberg keeps a table's partitions. */
     private static final String ICEBERG_DATA = "data";
 
@@ -30,7 +32,7 @@ final class TableDirectories {
         for (Entry child : listings.list(storage, directory)) {
             Optional<String> table = tableWithLog(storage, child);
             if (table.isPresent()) {
-                throw refusal(directory, "is " + table.get());
+                throw refusal(directory, "is", table.get());
             }
         }
     }
@@ -45,7 +47,7 @@ final class TableDirectories {
             for (String log : List.of(DELTA, HUDI, ICEBERG)) {
                 Optional<String> table = tableWithLogAt(storage, uri + "/" + log);
                 if (table.isPresent()) {
-                    throw refusal(directory, "is a part of " + table.get());
+                    throw refusal(directory, "is a part of", table.get());
                 }
             }
             slash = uri.lastIndexOf('/');
@@ -75,17 +77,19 @@ final class TableDirectories {
             case ICEBERG ->
                 listings.list(storage, log).stream()
                                 .anyMatch(file -> storage.name(file).matches(".+\\.metadata\\.json(\\.gz)?"))
-                        ? Optional.of("an Iceberg table")
+                        ? Optional.of(ICEBERG_TABLE)
                         : Optional.empty();
             default -> Optional.empty();
         };
     }
 
-    private static RondoException refusal(Entry directory, String what) {
+    private static RondoException refusal(Entry directory, String is, String table) {
+        String advice = table.equals(ICEBERG_TABLE)
+                ? "Its files may hold rows that were deleted or replaced. Read it through its catalog (docs/iceberg.md)"
+                : "Rondo does not read its log, and its files may hold rows that were deleted or replaced. Export the table";
         return RondoException.user(
                 "input-is-table",
-                "The input " + directory.uri() + " " + what + ". Rondo does not read its log, and its files may hold"
-                        + " rows that were deleted or replaced. Export the table, or name the files with a pattern such as"
-                        + " DIRECTORY/*.parquet if all of their rows are wanted.");
+                "The input " + directory.uri() + " " + is + " " + table + ". " + advice + ", or name the files with a"
+                        + " pattern such as DIRECTORY/*.parquet if all of their rows are wanted.");
     }
 }

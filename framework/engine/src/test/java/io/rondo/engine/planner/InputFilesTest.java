@@ -181,6 +181,8 @@ class InputFilesTest {
             RondoException refused = assertThrows(RondoException.class, () -> files(directory + "/" + path), path);
             assertEquals("input-is-table", refused.code());
             assertTrue(refused.getMessage().contains(name), refused::getMessage);
+            assertEquals(
+                    name.contains("Iceberg"), refused.getMessage().contains("docs/iceberg.md"), refused::getMessage);
         }
         for (String file : List.of("*.parquet", "a.parquet")) {
             assertEquals(
