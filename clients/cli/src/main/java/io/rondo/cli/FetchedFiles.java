@@ -7,6 +7,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.planner.JobPlanner;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.apache.commons.cli.CommandLine;
 
 /**
@@ -22,7 +22,6 @@ import org.apache.commons.cli.CommandLine;
  * with the user's own credentials, so that all tasks get the same bytes. Closing removes the copies. Thread-safe.
  */
 final class FetchedFiles implements AutoCloseable {
-    private static final Pattern IN_BUCKET = Pattern.compile("s3a?:/.*", Pattern.DOTALL);
     private static final int BUFFER = 1 << 20;
 
     private LocalDirectory directory;
@@ -42,7 +41,7 @@ final class FetchedFiles implements AutoCloseable {
 
     /** A copy has the name of its original. */
     Path local(String path) {
-        if (!IN_BUCKET.matcher(path).matches()) {
+        if (!BucketStorage.isInBucket(path)) {
             return Path.of(path);
         }
         Storage storage = Storages.withoutStore().of(path);

@@ -185,6 +185,7 @@ public final class SubmitCommand extends Command {
         }
         try (Engine embedded = EmbeddedEngine.start(settings)) { // it starts while the program is compiled and checked
             interruption.connected(embedded, embedded::close);
+            HeadStart.forBucketIn(line.getArgList());
             return submit(line, words.get(), job, settings, () -> embedded, interruption, lastStep);
         }
     }

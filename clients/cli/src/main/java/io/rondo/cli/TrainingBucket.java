@@ -24,7 +24,8 @@ import java.util.Map;
 final class TrainingBucket {
     private static final String HOST = "127.0.0.1";
     private static final String LISTING = """
-            <ListBucketResult><IsTruncated>false</IsTruncated><Contents><Key>in/file</Key><Size>1</Size><ETag>"e"</ETag>
+            <ListBucketResult><EncodingType>url</EncodingType><IsTruncated>false</IsTruncated>
+            <Contents><Key>in/file</Key><Size>1</Size><ETag>"e"</ETag>
             <LastModified>2000-01-01T00:00:00.000Z</LastModified></Contents></ListBucketResult>""";
     private static final String MISSING = "<Error><Code>NoSuchKey</Code></Error>";
 
@@ -51,14 +52,17 @@ final class TrainingBucket {
                             "aws.defaultsMode", "legacy",
                             "http.nonProxyHosts", HOST)
                     .forEach(System::setProperty);
-            read((BucketStorage) Storages.withoutStore().of("s3:"));
+            BucketStorage storage = (BucketStorage) Storages.withoutStore().of("s3:");
+            storage.warmUp("s3://training");
+            read(storage, "s3://training");
+            read(storage, "s3://training--ol-s3"); // such a name takes the way of Amazon's own buckets
         }
     }
 
-    private static void read(BucketStorage bucket) throws IOException {
-        bucket.stat("s3://training/in");
-        bucket.get("s3://training/none");
-        for (Entry entry : bucket.listTree("s3://training/in")) {
+    private static void read(BucketStorage bucket, String root) throws IOException {
+        bucket.stat(root + "/in");
+        bucket.get(root + "/none");
+        for (Entry entry : bucket.listTree(root + "/in")) {
             bucket.stat(entry.uri());
             try (InputFile file = bucket.open(bucket.blocks(entry).get(0))) {
                 file.read(0, new byte[1], 0, 1);

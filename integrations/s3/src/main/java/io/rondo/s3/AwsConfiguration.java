@@ -10,7 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
 
 /** Finds the endpoint and the region as AWS's own command does. The SDK's system properties come first. */
@@ -31,12 +35,7 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
         return KNOWN.computeIfAbsent(
                 PROPERTIES.stream().map(name -> System.getProperty(name, "")).toList(), values -> {
                     var configuration = new AwsConfiguration(System::getProperty, System::getenv, readProfiles());
-                    return new Access(
-                            configuration.endpoint(),
-                            configuration.region(),
-                            DefaultCredentialsProvider.builder()
-                                    .profileName(configuration.profileName())
-                                    .build());
+                    return new Access(configuration.endpoint(), configuration.region(), configuration.credentials());
                 });
     }
 
@@ -69,6 +68,14 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
                 environment.apply("AWS_REGION"),
                 environment.apply("AWS_DEFAULT_REGION"),
                 ofProfile("region"));
+    }
+
+    /** The usual chain begins with the same two, but sets up all its other sources before it asks one. */
+    private AwsCredentialsProvider credentials() {
+        return AwsCredentialsProviderChain.of(
+                SystemPropertyCredentialsProvider.create(),
+                EnvironmentVariableCredentialsProvider.create(),
+                DefaultCredentialsProvider.builder().profileName(profileName()).build());
     }
 
     private String profileName() {

@@ -10,10 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import software.amazon.awssdk.services.s3.model.EncodingType;
-import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Shows the keys at a location as files and directories. */
@@ -39,16 +35,9 @@ final class Listing {
         } else if (key.equals(location.prefix())) {
             return asDirectory();
         }
-        return server.ask(location, "read", client -> {
+        return server.askToRead(location, "read", reads -> {
             try {
-                HeadObjectResponse head = client.headObject(
-                        request -> request.bucket(location.bucket()).key(key));
-                Entry file = new Entry(
-                        location.toString(),
-                        false,
-                        head.contentLength(),
-                        ETags.bare(head.eTag()),
-                        millis(head.lastModified()));
+                Entry file = file(reads.head(location));
                 // Some tools mark a directory by an empty object of its name.
                 return file.length() > 0 ? Optional.of(file) : asDirectory().or(() -> Optional.of(file));
             } catch (S3Exception e) {
@@ -66,11 +55,10 @@ final class Listing {
     }
 
     private Optional<Entry> asDirectory() throws IOException {
-        boolean exists = server.ask(location, "read", client -> {
+        boolean exists = server.askToRead(location, "read", reads -> {
             try {
-                ListObjectsV2Response page =
-                        whole(client.listObjectsV2(request().maxKeys(1).build()));
-                return location.key().isEmpty() || !page.contents().isEmpty() || page.isTruncated();
+                Reads.Page page = reads.list(location, null, 1, null);
+                return location.key().isEmpty() || !page.objects().isEmpty() || page.next() != null;
             } catch (S3Exception e) {
                 if (IMPOSSIBLE_NAME.contains(Refusals.code(e))) {
                     return false;
@@ -94,43 +82,32 @@ final class Listing {
         Set<String> directories = new HashSet<>();
         String token = null;
         do {
-            ListObjectsV2Request request =
-                    request().delimiter(delimiter).continuationToken(token).build();
-            ListObjectsV2Response page = server.ask(location, "listed", client -> whole(client.listObjectsV2(request)));
-            for (var object : page.contents()) {
+            Reads.Page page = page(delimiter, token);
+            for (Reads.Item object : page.objects()) {
                 if (!object.key().endsWith("/")) { // else it marks a directory
-                    String uri = location.withKey(object.key()).toString();
-                    entries.add(new Entry(
-                            uri, false, object.size(), ETags.bare(object.eTag()), millis(object.lastModified())));
+                    entries.add(file(object));
                 }
             }
-            for (var common : page.commonPrefixes()) {
-                Entry directory = directory(common.prefix());
+            for (String prefix : page.prefixes()) {
+                Entry directory = directory(prefix);
                 if (directories.add(directory.uri())) {
                     entries.add(directory);
                 }
             }
-            token = page.isTruncated() ? page.nextContinuationToken() : null;
+            token = page.next();
         } while (token != null);
         entries.removeIf(entry -> !entry.directory() && entry.length() == 0 && directories.contains(entry.uri()));
         entries.sort(Comparator.comparing(Entry::uri));
         return entries;
     }
 
-    /** The SDK takes any XML for a page, also an error within a 200, which would end the listing early. */
-    private static ListObjectsV2Response whole(ListObjectsV2Response page) throws IOException {
-        if (page.isTruncated() == null || (page.isTruncated() && page.nextContinuationToken() == null)) {
-            throw new IOException("an answer that is no page of a listing");
-        }
-        return page;
+    private Reads.Page page(String delimiter, String token) throws IOException {
+        return server.askToRead(location, "listed", reads -> reads.list(location, delimiter, null, token));
     }
 
-    /** XML cannot hold all characters of a key. */
-    private ListObjectsV2Request.Builder request() {
-        return ListObjectsV2Request.builder()
-                .bucket(location.bucket())
-                .prefix(location.prefix())
-                .encodingType(EncodingType.URL);
+    private Entry file(Reads.Item object) {
+        String uri = location.withKey(object.key()).toString();
+        return new Entry(uri, false, object.size(), ETags.bare(object.eTag()), millis(object.modified()));
     }
 
     /** In whole seconds, since a HEAD tells no more, and must give the same entry as a listing. */

@@ -29,6 +29,9 @@ final class Piece {
 
     private Future<byte[]> bytes;
 
+    /** Null until they have been waited for. */
+    private byte[] arrived;
+
     Piece(long start, long end) {
         this.start = start;
         this.end = end;
@@ -46,16 +49,23 @@ final class Piece {
         return bytes != null && !bytes.isDone();
     }
 
-    void fetch(Source source) {
+    void fetch(Source source, SpareArrays arrays) {
         bytes = THREADS.submit(() -> {
-            byte[] target = new byte[length()];
-            source.read(start, target, target.length);
+            byte[] target = arrays.take(length());
+            source.read(start, target, length());
             return target;
         });
     }
 
-    /** Waits for the bytes, and throws what their request has thrown. */
+    /** Waits for the bytes, with which the array begins, and throws what their request has thrown. */
     byte[] bytes() throws IOException {
+        if (arrived == null) {
+            arrived = await();
+        }
+        return arrived;
+    }
+
+    private byte[] await() throws IOException {
         BoundedWait wait = new BoundedWait();
         try (wait) {
             return bytes.get();
@@ -73,8 +83,12 @@ final class Piece {
     }
 
     /** Gives up the bytes. They can be fetched again. */
-    void free() {
+    void free(SpareArrays arrays) {
         bytes.cancel(true);
         bytes = null;
+        if (arrived != null) { // else its request may still write to the array
+            arrays.giveBack(arrived);
+            arrived = null;
+        }
     }
 }

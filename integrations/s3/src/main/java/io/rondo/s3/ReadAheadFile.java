@@ -22,10 +22,10 @@ final class ReadAheadFile implements InputFile {
                     Runtime.getRuntime().maxMemory()
                             / (8L * Runtime.getRuntime().availableProcessors())));
 
-    /** An array of exactly a power of two would, with its header, take one more of the collector's regions. */
-    private static final int ARRAY_HEADER = 64;
+    private static final SpareArrays ARRAYS = new SpareArrays(USUAL_MEMORY);
 
-    private static final int REQUESTS_AT_ONCE = 8;
+    private static final int REQUESTS_AT_ONCE = 16;
+    private static final int LARGEST_PIECES_HELD = 8;
 
     /** What is fetched for a read that no plan foresaw, and how many such pieces are kept. */
     private static final int GLANCE = 256 << 10;
@@ -62,7 +62,7 @@ final class ReadAheadFile implements InputFile {
         this.length = length;
         this.slice = slice;
         this.memory = memory;
-        this.largestPiece = (int) (memory / REQUESTS_AT_ONCE) - ARRAY_HEADER;
+        this.largestPiece = (int) (memory / LARGEST_PIECES_HELD) - SpareArrays.HEADER;
     }
 
     @Override
@@ -173,7 +173,7 @@ final class ReadAheadFile implements InputFile {
                 free(held.iterator().next());
             }
             heldBytes += piece.length();
-            piece.fetch(source);
+            piece.fetch(source, ARRAYS);
         }
         held.add(piece);
     }
@@ -181,10 +181,16 @@ final class ReadAheadFile implements InputFile {
     private void fetchAhead() {
         long room = hinted ? memory : Math.min(memory, LEAD * bytesRead);
         long requests = held.stream().filter(Piece::isOnItsWay).count();
+        ReadPlan current = plans.peek();
+        long early = held.stream().filter(piece -> !current.has(piece)).count();
         for (ReadPlan plan : plans) {
             for (Piece next = plan.next(); next != null; next = plan.next()) {
                 if (!isCovered(next)) {
                     if (requests++ >= REQUESTS_AT_ONCE || heldBytes + next.length() > room) {
+                        return;
+                    }
+                    // More would hide no more delay, and only fill the heap.
+                    if (!current.has(next) && early++ >= REQUESTS_AT_ONCE) {
                         return;
                     }
                     hold(next);
@@ -202,7 +208,7 @@ final class ReadAheadFile implements InputFile {
     private void free(Piece piece) {
         if (held.remove(piece)) {
             heldBytes -= piece.length();
-            piece.free();
+            piece.free(ARRAYS);
         }
     }
 

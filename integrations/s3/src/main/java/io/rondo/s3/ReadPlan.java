@@ -89,6 +89,10 @@ final class ReadPlan {
         return before != null && position < before.getValue().end ? before.getValue() : null;
     }
 
+    boolean has(Piece piece) {
+        return piece.equals(pieces.get(piece.start));
+    }
+
     /** The piece to fetch next, or null. */
     Piece next() {
         while (!ahead.isEmpty() && !pieces.containsKey(ahead.peek().start)) {

@@ -4,10 +4,8 @@ import io.rondo.base.error.RondoException;
 import io.rondo.plan.storage.BucketStorage.Content;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Optional;
-import software.amazon.awssdk.core.ResponseInputStream;
-import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -35,12 +33,10 @@ final class S3Object {
     }
 
     Optional<Content> get(int longest) throws IOException {
-        return server.ask(location, "read", client -> {
-            try (var body = client.getObject(
-                    request -> request.bucket(location.bucket()).key(location.key()))) {
-                return Optional.of(new Whole(
-                        readAtMost(longest, body),
-                        ETags.bare(Answers.present(body.response().eTag()))));
+        return server.askToRead(location, "read", reads -> {
+            try (Reads.Body body = reads.get(location, null, null)) {
+                return Optional.of(
+                        new Whole(readAtMost(longest, body), ETags.bare(Answers.present(body.header("ETag")))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -50,15 +46,15 @@ final class S3Object {
         });
     }
 
-    private byte[] readAtMost(int longest, ResponseInputStream<GetObjectResponse> body) throws IOException {
-        Long announced = body.response().contentLength();
-        if (announced == null || announced <= longest) {
-            byte[] bytes = body.readNBytes(longest);
-            if (body.read() < 0) {
+    private byte[] readAtMost(int longest, Reads.Body body) throws IOException {
+        String announced = body.header("Content-Length");
+        if (announced == null || Long.parseLong(announced) <= longest) {
+            byte[] bytes = body.bytes().readNBytes(longest);
+            if (body.bytes().read() < 0) {
                 return bytes;
             }
         }
-        body.abort(); // closing would read the rest
+        body.bytes().abort(); // closing would read the rest
         throw RondoException.user(
                 "bucket-refused",
                 location + " cannot be read: it has more than " + longest + " bytes, too many for a job's own records."
@@ -69,7 +65,7 @@ final class S3Object {
     void read(String identity, long position, byte[] target, int length) throws IOException {
         RangeRead range = new RangeRead(identity, position, target, length);
         while (range.filled < length) {
-            if (!server.insist(location, "read", range::advance)) {
+            if (!server.insistOnReading(location, range::advance)) {
                 throw new IOException("the input " + location + " was replaced after the job was submitted");
             }
         }
@@ -91,19 +87,16 @@ final class S3Object {
         }
 
         /** Gets at least one more byte. Returns false if the object was replaced or deleted. */
-        boolean advance(S3Client client) throws IOException {
+        boolean advance(Reads reads) throws IOException {
             int before = filled;
             long from = start + filled;
-            try (ResponseInputStream<GetObjectResponse> body =
-                    client.getObject(request -> request.bucket(location.bucket())
-                            .key(location.key())
-                            .ifMatch(identity.isEmpty() ? null : ETags.quoted(identity))
-                            .range("bytes=" + from + "-" + (start + length - 1)))) {
+            String range = "bytes=" + from + "-" + (start + length - 1);
+            try (Reads.Body body = reads.get(location, range, identity.isEmpty() ? null : ETags.quoted(identity))) {
                 try {
                     return copy(body, from);
                 } finally {
                     if (filled < length) {
-                        body.abort(); // closing would read the rest
+                        body.bytes().abort(); // closing would read the rest
                     }
                 }
             } catch (S3Exception e) {
@@ -121,20 +114,21 @@ final class S3Object {
         }
 
         /** Trusts no server to obey the condition and the range. */
-        private boolean copy(ResponseInputStream<GetObjectResponse> body, long from) throws IOException {
-            GetObjectResponse response = body.response();
-            String tag = ETags.bare(response.eTag());
+        private boolean copy(Reads.Body body, long from) throws IOException {
+            String tag = ETags.bare(body.header("ETag"));
             if (!tag.isEmpty() && !identity.isEmpty() && !tag.equals(identity)) {
                 return false;
             }
-            boolean asked = response.contentRange() == null
-                    ? from == 0 && !tag.isEmpty()
-                    : response.contentRange().startsWith("bytes " + from + "-");
+            String range = body.header("Content-Range");
+            boolean asked = range == null ? from == 0 && !tag.isEmpty() : range.startsWith("bytes " + from + "-");
             if (!asked) {
                 throw new IOException("an answer that is not the range that was asked for");
             }
             while (filled < length) {
-                int read = body.read(target, filled, length - filled);
+                if (Thread.currentThread().isInterrupted()) { // which a socket does not notice
+                    throw new InterruptedIOException();
+                }
+                int read = body.bytes().read(target, filled, length - filled);
                 if (read < 0) {
                     throw new EOFException("an answer that ends early");
                 }

@@ -47,6 +47,11 @@ public class S3Storage implements BucketStorage {
     }
 
     @Override
+    public void warmUp(String uri) {
+        SharedHttpClient.warmUp(access.to(Location.of(uri, access).bucket()));
+    }
+
+    @Override
     public String resolve(String directory, String path) {
         Location location = Location.of(directory, access);
         return location.withKey(location.prefix() + path).toString();

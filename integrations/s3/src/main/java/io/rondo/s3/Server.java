@@ -17,23 +17,23 @@ import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Lazy;
 
 /** Sends requests with one {@link Access}, repeats them while they may yet succeed, and words their failure. */
 final class Server {
-    private static final SdkHttpClient HTTP = new SharedHttpClient();
-
     /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
     private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
 
     private static final Map<Access, Server> KNOWN = new ConcurrentHashMap<>();
 
     /** It may be sent several times. */
-    interface Request<T> {
-        T send(S3Client client) throws IOException;
+    interface Request<C, T> {
+        T send(C client) throws IOException;
     }
 
     private final Access access;
-    private final S3Client client;
+    private final SdkHttpClient http;
+    private final Lazy<S3Client> client = new Lazy<>(this::newClient);
     private volatile boolean hasAnswered;
 
     static Server of(Location location) {
@@ -42,8 +42,18 @@ final class Server {
 
     private Server(Access access) {
         this.access = access;
+        this.http = SharedHttpClient.to(access);
+    }
+
+    private Reads reads(Location location) {
+        return DirectReads.canReach(access, location.bucket())
+                ? new DirectReads(access, http)
+                : new ClientReads(client.getValue());
+    }
+
+    private S3Client newClient() {
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(HTTP)
+                .httpClient(http)
                 .credentialsProvider(access::key)
                 .region(access.region().map(Region::of).orElse(Region.US_EAST_1))
                 .crossRegionAccessEnabled(isAmazon() && access.region().isEmpty())
@@ -57,7 +67,7 @@ final class Server {
                         .addExecutionInterceptor(new WithoutEchoedPrefix()));
         access.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
-        this.client = builder.build();
+        return builder.build();
     }
 
     boolean isAmazon() {
@@ -70,27 +80,37 @@ final class Server {
      *
      * @param verb completes "cannot be", such as "listed"
      */
-    <T> T ask(Location location, String verb, Request<T> request) throws IOException {
-        return send(location, verb, request, true);
+    <T> T ask(Location location, String verb, Request<S3Client, T> request) throws IOException {
+        return send(location, verb, client.getValue(), request, true);
     }
 
     /** For a request of a running job, whose endpoint is known to be right. */
-    <T> T insist(Location location, String verb, Request<T> request) throws IOException {
-        return send(location, verb, request, false);
+    <T> T insist(Location location, String verb, Request<S3Client, T> request) throws IOException {
+        return send(location, verb, client.getValue(), request, false);
     }
 
-    private <T> T send(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+    <T> T askToRead(Location location, String verb, Request<Reads, T> request) throws IOException {
+        return send(location, verb, reads(location), request, true);
+    }
+
+    <T> T insistOnReading(Location location, Request<Reads, T> request) throws IOException {
+        return send(location, "read", reads(location), request, false);
+    }
+
+    private <C, T> T send(Location location, String verb, C sender, Request<C, T> request, boolean mayBeFirst)
+            throws IOException {
         BoundedWait wait = new BoundedWait();
         try (wait) {
-            return repeat(location, verb, request, mayBeFirst);
+            return repeat(location, verb, sender, request, mayBeFirst);
         }
     }
 
-    private <T> T repeat(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+    private <C, T> T repeat(Location location, String verb, C sender, Request<C, T> request, boolean mayBeFirst)
+            throws IOException {
         Patience patience = new Patience();
         while (true) {
             try {
-                T result = request.send(client);
+                T result = request.send(sender);
                 hasAnswered = true;
                 return result;
             } catch (SdkException | IOException e) {

@@ -1,23 +1,51 @@
 package io.rondo.s3;
 
 import io.rondo.base.lifecycle.DaemonThreads;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.utils.Lazy;
 
-/** The connections of all servers. Setting up TLS takes as long as making the SDK's client, so both go on at once. */
+/** The connections of all servers. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
-    private final Lazy<SdkHttpClient> client = new Lazy<>(() -> Apache5HttpClient.builder()
-            .maxConnections(256)
-            .connectionTimeout(Duration.ofSeconds(5))
-            .socketTimeout(Duration.ofSeconds(30))
-            .build());
+    private static final Map<Boolean, SharedHttpClient> BY_USE_OF_TLS = new ConcurrentHashMap<>();
 
-    SharedHttpClient() {
+    private final Lazy<SdkHttpClient> client;
+
+    private SharedHttpClient(Access first) {
+        client = new Lazy<>(() -> newClient(first));
         new DaemonThreads("bucket-start").newThread(this::makeEarly).start();
+    }
+
+    static SdkHttpClient to(Access access) {
+        return BY_USE_OF_TLS.computeIfAbsent(usesTls(access), tls -> new SharedHttpClient(access));
+    }
+
+    /** Loads the classes. It keeps no client, since a program may yet set the properties for proxies and certificates. */
+    static void warmUp(Access access) {
+        newClient(access).close();
+    }
+
+    private static boolean usesTls(Access access) {
+        return access.endpoint().map(URI::getScheme).orElse("https").equalsIgnoreCase("https");
+    }
+
+    private static SdkHttpClient newClient(Access access) {
+        Apache5HttpClient.Builder builder = Apache5HttpClient.builder()
+                .maxConnections(512)
+                .connectionTimeout(Duration.ofSeconds(5))
+                .socketTimeout(Duration.ofSeconds(30));
+        if (!usesTls(access)) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
+            builder.tlsSocketStrategy((socket, host, port, attachment, context) ->
+                    DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context));
+        }
+        return builder.build();
     }
 
     private void makeEarly() {

@@ -44,6 +44,7 @@ abstract class BucketStorageContract {
 
     private final BucketStorage storage = new S3Storage();
     private final ObjectServer.Kind kind;
+    private final String bucketSuffix;
     private ObjectServer server;
     private FaultyProxy proxy;
     private Endpoint.Restore settings;
@@ -51,7 +52,12 @@ abstract class BucketStorageContract {
     private String root;
 
     BucketStorageContract(ObjectServer.Kind kind) {
+        this(kind, "");
+    }
+
+    BucketStorageContract(ObjectServer.Kind kind, String bucketSuffix) {
         this.kind = kind;
+        this.bucketSuffix = bucketSuffix;
     }
 
     @BeforeAll
@@ -73,7 +79,7 @@ abstract class BucketStorageContract {
     @BeforeEach
     void newBucket() {
         proxy.reset();
-        bucket = server.newBucket();
+        bucket = server.newBucket(bucketSuffix);
         root = "s3://" + bucket;
     }
 

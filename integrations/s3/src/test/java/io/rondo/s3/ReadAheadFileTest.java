@@ -86,6 +86,21 @@ class ReadAheadFileTest {
     }
 
     @Test
+    void ofLaterHintsOnlyAFewPiecesAreHeld() throws IOException {
+        int size = 100_000;
+        try (ReadAheadFile file = open(0, LENGTH)) {
+            for (long start = 0; start < 50 * MIB; start += MIB) {
+                file.willRead(List.of(new ByteRange(start, start + size)));
+            }
+            for (long start = 0; start < 50 * MIB; start += MIB) {
+                read(file, start, start + size);
+                assertTrue(file.heldBytes() <= 16L * size);
+            }
+        }
+        assertEquals(50, requests.get());
+    }
+
+    @Test
     void anyByteCanBeReadWhateverTheHints() throws IOException {
         Random random = new Random(1);
         try (ReadAheadFile file = open(0, LENGTH)) {

@@ -1,6 +1,7 @@
 package io.rondo.dfs.hadoop;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.plan.storage.BucketStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +13,6 @@ import org.apache.hadoop.fs.Path;
 
 /** What the shell does with buckets. Hadoop's commands would ignore much of what a bucket cannot do. */
 final class BucketCommands {
-    private static final Pattern IN_BUCKET = Pattern.compile("s3a?:/.*", Pattern.DOTALL);
     private static final Pattern WELL_FORMED = Pattern.compile("s3a?://[\\w.-]+(/.*)?", Pattern.DOTALL);
     private static final Set<String> COPYING_IN = Set.of("-put", "-copyFromLocal", "-moveFromLocal", "-cp");
     private static final Set<String> COPYING_OUT = Set.of("-get", "-copyToLocal", "-getmerge");
@@ -29,7 +29,7 @@ final class BucketCommands {
      */
     static String[] prepare(Configuration conf, String[] arguments, List<Integer> paths) throws IOException {
         List<String> buckets =
-                Stream.of(arguments).filter(IN_BUCKET.asMatchPredicate()).toList();
+                Stream.of(arguments).filter(BucketStorage::isInBucket).toList();
         if (buckets.isEmpty()) {
             return arguments;
         }
@@ -44,7 +44,7 @@ final class BucketCommands {
                 .map(word -> word.matches("s3a?://[^/]+") ? word + "/" : word)
                 .toArray(String[]::new);
         String target = changed[changed.length - 1];
-        if (COPYING_IN.contains(changed[0]) && IN_BUCKET.matcher(target).matches()) {
+        if (COPYING_IN.contains(changed[0]) && BucketStorage.isInBucket(target)) {
             Path path = new Path(target);
             path.getFileSystem(conf).mkdirs(target.endsWith("/") || paths.size() > 2 ? path : path.getParent());
         }
@@ -58,7 +58,7 @@ final class BucketCommands {
             throw refusal(command + " -p", "a bucket has no owners and permissions, and sets times itself");
         } else if (COPYING_IN.contains(command)
                 && words.contains("-d")
-                && IN_BUCKET.matcher(words.get(words.size() - 1)).matches()) {
+                && BucketStorage.isInBucket(words.get(words.size() - 1))) {
             throw refusal(
                     command + " -d",
                     "a failed copy would leave part of a file. Leave out -d, which saves nothing here");

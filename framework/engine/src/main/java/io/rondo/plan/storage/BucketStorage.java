@@ -38,6 +38,14 @@ public interface BucketStorage extends Storage {
         return this;
     }
 
+    /** Whether a path has a bucket's scheme. It loads no integration. */
+    static boolean isInBucket(String path) {
+        return path.startsWith("s3:/") || path.startsWith("s3a:/");
+    }
+
+    /** Does ahead what makes the first use of a path slow. It sends nothing, and asks for no credentials. */
+    default void warmUp(String uri) {}
+
     /** The URI of a relative path, which is not escaped, within a directory. */
     String resolve(String directory, String path);
 

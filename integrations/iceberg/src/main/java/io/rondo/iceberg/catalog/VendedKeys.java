@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.integration.Integrations;
 import io.rondo.plan.storage.BucketGrant;
 import io.rondo.plan.storage.BucketGrants;
+import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.Storage;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class VendedKeys {
     }
 
     Optional<BucketGrant> grant(String location) {
-        if (!location.startsWith("s3:") && !location.startsWith("s3a:")) {
+        if (!BucketStorage.isInBucket(location)) {
             return Optional.empty();
         }
         Map<String, String> config = new HashMap<>(properties);

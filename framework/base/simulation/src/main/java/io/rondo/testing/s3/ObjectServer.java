@@ -181,7 +181,11 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
 
     /** Makes an empty bucket, and returns its name. */
     public String newBucket() {
-        String bucket = "bucket-" + buckets.incrementAndGet();
+        return newBucket("");
+    }
+
+    public String newBucket(String suffix) {
+        String bucket = "bucket-" + buckets.incrementAndGet() + suffix;
         succeed("PUT", "/" + bucket, Map.of(), EMPTY);
         return bucket;
     }

@@ -28,8 +28,11 @@ final class Footer {
     /** A file ends with the footer's length and the magic. */
     private static final int TAIL_BYTES = 8;
 
-    /** Most footers lie within so many of a file's last bytes. */
+    /** Most footers lie within so many of a file's last bytes, but that of a large file has many row groups. */
     private static final int USUAL_BYTES = 64 << 10;
+
+    private static final int USUAL_BYTES_OF_LARGE = 512 << 10;
+    private static final int FILE_BYTES_PER_FOOTER_BYTE = 2048;
 
     private static final int MAX_KEPT = 16;
     private static final int MAX_KEPT_BYTES = 8 << 20;
@@ -99,7 +102,9 @@ final class Footer {
     }
 
     private static byte[] bytes(InputFile file) throws IOException {
-        file.willRead(List.of(new ByteRange(Math.max(0, file.length() - USUAL_BYTES), file.length())));
+        long expected =
+                Math.max(USUAL_BYTES, Math.min(USUAL_BYTES_OF_LARGE, file.length() / FILE_BYTES_PER_FOOTER_BYTE));
+        file.willRead(List.of(new ByteRange(Math.max(0, file.length() - expected), file.length())));
         long end = file.length() - TAIL_BYTES;
         byte[] tail = end < 0 ? new byte[TAIL_BYTES] : read(file, end, TAIL_BYTES);
         String magic = new String(tail, Integer.BYTES, MAGIC.length(), StandardCharsets.US_ASCII);

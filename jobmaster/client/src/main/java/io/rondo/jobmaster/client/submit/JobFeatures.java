@@ -5,6 +5,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
 import io.rondo.engine.planner.PlannedOutput;
 import io.rondo.jobmaster.client.protocol.JobFeature;
+import io.rondo.plan.storage.BucketStorage;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class JobFeatures {
 
     private static boolean uses(PlannedJob job, JobFeature feature) {
         return switch (feature) {
-            case BUCKETS -> uris(job).anyMatch(uri -> uri.startsWith("s3:") || uri.startsWith("s3a:"));
+            case BUCKETS -> uris(job).anyMatch(BucketStorage::isInBucket);
             case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
