@@ -3,6 +3,7 @@ package io.rondo.mapreduce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.mapreduce.job.LocalFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -56,6 +57,24 @@ class LocalFilesTest {
             Files.write(directory.resolve("a b/file"), damaged);
             try (InputStream in = ours.open(file)) {
                 assertThrows(ChecksumException.class, in::readAllBytes);
+            }
+        }
+    }
+
+    @Test
+    void anAttemptWritesItsOutputEvenIfItIsInterrupted() throws IOException {
+        try (FileSystem ours = opened(new LocalFiles());
+                FileSystem hadoops = opened(new LocalFileSystem())) {
+            Path file = new Path(directory.toString(), "a b%41/_temporary/attempt_1/part");
+            Thread.currentThread().interrupt();
+            try (OutputStream out = ours.create(file)) {
+                out.write(new byte[100_000]);
+            } finally {
+                assertTrue(Thread.interrupted());
+            }
+            assertEquals("rw-r--r--", hadoops.getFileStatus(file).getPermission().toString());
+            try (InputStream in = hadoops.open(file)) {
+                assertEquals(100_000, in.readAllBytes().length);
             }
         }
     }

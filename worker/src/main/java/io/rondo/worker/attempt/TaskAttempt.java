@@ -119,12 +119,12 @@ final class TaskAttempt implements TaskHost {
                     ? new RawPartitionInput(this, receive.shuffle(), shuffles)
                     : new PartitionInput(this, receive, shuffles);
         }
-        InputSplit split = split();
+        InputSplit split = split(id.task());
         return new SplitInput(this, graph.plan().inputs().get(split.input()), split, services.storages());
     }
 
-    private InputSplit split() {
-        return code.file().splits().get(graph.split(stage, id.task()));
+    private InputSplit split(int task) {
+        return code.file().splits().get(graph.split(stage, task));
     }
 
     private Report runPipeline() throws Exception {
@@ -152,7 +152,8 @@ final class TaskAttempt implements TaskHost {
         DataSettings settings =
                 new DataSettings(services.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
         if (!(head.operation() instanceof Operation.Receive)) {
-            settings = settings.forSplitOf(split().length());
+            // A short last split takes the buffer that an earlier task has left.
+            settings = settings.forSplitOf(Math.max(split(0).length(), split(id.task()).length()));
         }
         return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
     }

@@ -1,5 +1,9 @@
 package io.rondo.mapreduce.job;
 
+import org.apache.hadoop.util.functional.InvocationRaisingIOE;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.api.io.OutputFile;
+import java.io.OutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -67,6 +71,8 @@ public final class LocalFiles extends LocalFileSystem {
         private static final int PERMISSION_BITS = 01777;
 
         private static final int SET_ID_BITS = 06000;
+        /** In the path of each file that an attempt writes for {@code FileOutputCommitter}. */
+        private static final String OF_ATTEMPT = "/_temporary/attempt_";
 
         @Override
         public FileStatus getFileStatus(Path path) throws IOException {
@@ -93,6 +99,28 @@ public final class LocalFiles extends LocalFileSystem {
                     new Path(file.getPath()).makeQualified(getUri(), getWorkingDirectory()));
         }
 
+        /**
+         * A task's output must be on the disk before it is committed, so it is written as the engine writes its own: while
+         * the task computes.
+         */
+        @Override
+        protected OutputStream createOutputStreamWithMode(Path path, boolean append, FsPermission permission)
+                throws IOException {
+            File file = pathToFile(path);
+            if (append || !file.getPath().contains(OF_ATTEMPT) || isChecksumFile(path) || file.exists()) {
+                return super.createOutputStreamWithMode(path, append, permission);
+            }
+            OutputStream out = new DurableStream(new LocalStorage().create(file.toPath().toUri().toString()));
+            try {
+                FsPermission wanted = permission == null ? FsPermission.getFileDefault() : permission;
+                setPermission(path, wanted.applyUMask(FsPermission.getUMask(getConf())));
+            } catch (IOException e) {
+                out.close();
+                throw e;
+            }
+            return out;
+        }
+
         /** Like {@code chmod}, it leaves a directory the bit by which its files inherit its group. */
         @Override
         public void setPermission(Path path, FsPermission permission) throws IOException {
@@ -102,6 +130,41 @@ public final class LocalFiles extends LocalFileSystem {
                 Files.setAttribute(file, "unix:mode", kept | (permission.toShort() & PERMISSION_BITS));
             } catch (IOException | InvalidPathException e) {
                 super.setPermission(path, permission);
+            }
+        }
+    }
+
+    /** Like Hadoop's stream, it works on a thread that has been interrupted, which would close a channel. */
+    private static final class DurableStream extends OutputStream {
+        private final OutputFile file;
+
+        DurableStream(OutputFile file) {
+            this.file = file;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            uninterrupted(() -> file.write(bytes, offset, length));
+        }
+
+        @Override
+        public void close() throws IOException {
+            uninterrupted(file::close);
+        }
+
+        private static void uninterrupted(InvocationRaisingIOE step) throws IOException {
+            boolean interrupted = Thread.interrupted();
+            try {
+                step.apply();
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }
