@@ -68,6 +68,8 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         }
         arena.enlarge(larger);
         maxEntries = Math.max(maxEntries, larger / ENTRY_MEMORY);
+        long expected = (long) entries * larger / Math.max(1, arena.position);
+        resizeIndex((int) Math.min(maxEntries, expected)); // at once, since each doubling leaves large arrays behind
         return true;
     }
 
@@ -95,10 +97,16 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         return added;
     }
 
+    private void resizeIndex(int room) {
+        if (room > partitions.length) {
+            partitions = Arrays.copyOf(partitions, room);
+            index = Arrays.copyOf(index, ENTRY * room);
+        }
+    }
+
     private void append(int partition, int start, int keyLength, int valueLength) {
         if (entries == partitions.length) {
-            partitions = Arrays.copyOf(partitions, Math.min(maxEntries, 2 * entries));
-            index = Arrays.copyOf(index, ENTRY * partitions.length);
+            resizeIndex(Math.min(maxEntries, 2 * entries));
         }
         partitions[entries] = partition;
         index[ENTRY * entries] = start;
