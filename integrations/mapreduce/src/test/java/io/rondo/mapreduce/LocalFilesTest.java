@@ -2,8 +2,8 @@ package io.rondo.mapreduce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rondo.mapreduce.job.LocalFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -72,7 +72,8 @@ class LocalFilesTest {
             } finally {
                 assertTrue(Thread.interrupted());
             }
-            assertEquals("rw-r--r--", hadoops.getFileStatus(file).getPermission().toString());
+            assertEquals(
+                    "rw-r--r--", hadoops.getFileStatus(file).getPermission().toString());
             try (InputStream in = hadoops.open(file)) {
                 assertEquals(100_000, in.readAllBytes().length);
             }

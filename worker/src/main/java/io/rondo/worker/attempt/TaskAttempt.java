@@ -153,7 +153,8 @@ final class TaskAttempt implements TaskHost {
                 new DataSettings(services.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
         if (!(head.operation() instanceof Operation.Receive)) {
             // A short last split takes the buffer that an earlier task has left.
-            settings = settings.forSplitOf(Math.max(split(0).length(), split(id.task()).length()));
+            settings = settings.forSplitOf(
+                    Math.max(split(0).length(), split(id.task()).length()));
         }
         return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
     }

@@ -39,7 +39,7 @@ public record DataSettings(
     private static final int MAX_SORT_ARENA = 80 << 20;
 
     /** Arenas for larger splits have few sizes, since attempts pass on those of equal size. */
-    private static final int ARENA_STEP = 16 << 20;
+    private static final int ARENA_STEP = 8 << 20;
     /** Memory of an open segment in a merge: a block and the read-ahead. */
     private static final int OPEN_SEGMENT = 256 << 10;
 
@@ -80,7 +80,7 @@ public record DataSettings(
 
     /** The same if the {@link #share} grants more. A larger split, such as a block of HDFS, gets its own size if it fits. */
     public int largestSortArena() {
-        long ofSplit = (splitBytes + splitBytes / 16 + ARENA_STEP) / ARENA_STEP * ARENA_STEP;
+        long ofSplit = (splitBytes + splitBytes / 16 + ARENA_STEP - 1) / ARENA_STEP * ARENA_STEP;
         if (ofSplit > MAX_SORT_ARENA && ofSplit <= Math.min(2 * MAX_SORT_ARENA, memoryBytes / 2)) {
             return (int) ofSplit;
         }

@@ -74,6 +74,14 @@ class MapOutputBuilderTest {
     }
 
     @Test
+    void aLargeSplitGetsABufferOfItsSizeIfThatFits() {
+        DataSettings settings = new DataSettings(400 << 20, directory);
+        assertEquals(settings.largestSortArena(), settings.forSplitOf(64 << 20).largestSortArena());
+        assertEquals(136 << 20, settings.forSplitOf(128 << 20).largestSortArena());
+        assertEquals(settings.largestSortArena(), settings.forSplitOf(1 << 30).largestSortArena());
+    }
+
+    @Test
     void aSpillThatCannotBeWrittenFailsTheMapAndLeavesNoFile() throws IOException {
         Path inTheWay = Files.createFile(directory.resolve("a-file-where-the-directory-should-be"));
         try (MapOutputBuilder<String, Long> builder = builder(MIN_MEMORY, inTheWay)) {

@@ -1,11 +1,10 @@
 package io.rondo.mapreduce.job;
 
-import org.apache.hadoop.util.functional.InvocationRaisingIOE;
-import io.rondo.engine.storage.LocalStorage;
 import io.rondo.api.io.OutputFile;
-import java.io.OutputStream;
+import io.rondo.engine.storage.LocalStorage;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -21,6 +20,7 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RawLocalFileSystem;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.util.Progressable;
+import org.apache.hadoop.util.functional.InvocationRaisingIOE;
 
 /**
  * Hadoop's local file system, with the same files and checksums, but faster. Without its native library the original
@@ -110,7 +110,8 @@ public final class LocalFiles extends LocalFileSystem {
             if (append || !file.getPath().contains(OF_ATTEMPT) || isChecksumFile(path) || file.exists()) {
                 return super.createOutputStreamWithMode(path, append, permission);
             }
-            OutputStream out = new DurableStream(new LocalStorage().create(file.toPath().toUri().toString()));
+            OutputStream out = new DurableStream(
+                    new LocalStorage().create(file.toPath().toUri().toString()));
             try {
                 FsPermission wanted = permission == null ? FsPermission.getFileDefault() : permission;
                 setPermission(path, wanted.applyUMask(FsPermission.getUMask(getConf())));
