@@ -29,13 +29,14 @@ public final class CounterLimits {
         return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
     }
 
-    /** Whether the program's counters take no more room than {@link #MAX} with the longest names would. */
+    /** Whether the program's counters are at most {@link #MAX}, and their names short enough on average. */
     private static boolean fit(Collection<String> names) {
         int[] lengths = names.stream()
                 .filter(CounterNames::isProgram)
                 .mapToInt(CounterLimits::bytes)
                 .toArray();
-        return Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
+        return lengths.length <= MAX
+                && Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
                 && Arrays.stream(lengths)
                                 .mapToLong(length -> length + BESIDE_NAME)
                                 .sum()
@@ -46,8 +47,8 @@ public final class CounterLimits {
     public static void checkAll(Collection<String> names) {
         if (!fit(names)) {
             throw new IllegalStateException("The attempt's " + names.size() + " counters are too many, or their names"
-                    + " too long. There is room for " + MAX + " with names of " + MAX_NAME + " bytes, or for more with"
-                    + " shorter names. Write data about single records to an output.");
+                    + " too long. There is room for " + MAX + " with names of " + MAX_NAME + " bytes on average."
+                    + " Write data about single records to an output.");
         }
     }
 

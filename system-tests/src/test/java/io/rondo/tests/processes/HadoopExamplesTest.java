@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.base.config.Settings;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.io.SequenceFile;
+import org.apache.hadoop.util.RunJar;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +69,20 @@ class HadoopExamplesTest {
 
     private record Way(String name, List<String> command) {}
 
+    /** Does what {@code hadoop jar} does, which prints a job's counters. */
+    public static final class HadoopJar {
+        private HadoopJar() {}
+
+        public static void main(String[] arguments) throws Throwable {
+            ProcessLog.setLevels("org.apache.hadoop.mapreduce.Job=info");
+            ProcessLog.divert(event -> {
+                System.err.println(event.message());
+                return true;
+            });
+            RunJar.main(arguments);
+        }
+    }
+
     @Test
     @Tag("process")
     void wordCountOnACluster() throws Exception {
@@ -93,7 +109,7 @@ class HadoopExamplesTest {
                 ways.add(new Way("embedded", List.of("io.rondo.cli.SubmitCommand")));
             }
             for (String program : programs) {
-                Outcome expected = run(new Way("hadoop", List.of("org.apache.hadoop.util.RunJar")), program);
+                Outcome expected = run(new Way("hadoop", List.of(HadoopJar.class.getName())), program);
                 for (Way way : ways) {
                     assertEquals(expected, run(way, program), program + ", " + way.name());
                 }
@@ -115,6 +131,7 @@ class HadoopExamplesTest {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
+                "-Dslf4j.provider=io.rondo.logging.ProcessLogProvider",
                 "-Djava.io.tmpdir=" + own,
                 "-Dhadoop.tmp.dir=" + own,
                 "-cp",
