@@ -89,10 +89,14 @@ final class ArrivingOrders {
     }
 
     private String spoil(Order order) {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(8)) {
             case 0 -> order.line().replaceFirst("[^,]*$", "twelve");
             case 1 -> order.line().replace(order.day().toString(), "2025-02-30");
             case 2 -> order.line().replace(order.customer(), "");
+            case 3 -> order.line() + "5";
+            case 4 -> order.line().replaceFirst("[^,]*$", "10000000000");
+            case 5 -> order.line().replace(order.customer(), "c".repeat(201));
+            case 6 -> order.line().replace(order.customer(), "c\0");
             default -> order.line() + ",surplus";
         };
     }

@@ -7,6 +7,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.IdleRuns;
+import io.rondo.engine.connector.Connectors;
 import io.rondo.engine.connector.HeldResources;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
@@ -218,7 +219,13 @@ final class Connection implements AutoCloseable {
             }
             closed = true;
         }
-        held.keySet().forEach(this::release);
+        for (String job : held.keySet()) {
+            if (!engine.embedded()) {
+                Connectors.warn("Nobody holds a snapshot for " + job
+                        + " any more. Its tasks that start from now on read" + " a database's rows as they are then.");
+            }
+            release(job);
+        }
         threads.shutdownNow();
         listeners.close();
         despiteInterrupt(() -> {

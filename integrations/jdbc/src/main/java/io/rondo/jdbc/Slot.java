@@ -99,7 +99,7 @@ final class Slot implements Closeable {
     private boolean call(String ofPostgres, String ofMariaDb, String timeout, int slot) throws SQLException {
         String call = session.dialect() == Dialect.POSTGRES
                 ? ofPostgres + "(hashtext('rondo ' || session_user), " + slot + ")"
-                : ofMariaDb + "(CONCAT('rondo ', MD5(CURRENT_USER()), ' " + slot + "')" + timeout + ")";
+                : ofMariaDb + "(CONCAT('rondo ', LEFT(SHA2(CURRENT_USER(), 256), 32), ' " + slot + "')" + timeout + ")";
         return session.query(row -> row.getBoolean(1), "SELECT " + call).get(0);
     }
 

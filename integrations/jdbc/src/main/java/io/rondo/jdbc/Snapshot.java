@@ -16,7 +16,7 @@ import java.util.Set;
  * A snapshot of PostgreSQL that the submitter holds for a job's tasks. Its transaction touches no table, so it blocks no
  * change of one, not even the job's own.
  */
-record Snapshot(Slot slot, String id) implements Closeable {
+record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
     /** The first half of a shared advisory lock by which transactions show that they only read. */
     static final int READING_LOCK = 0x726F6E64;
 
@@ -27,6 +27,7 @@ record Snapshot(Slot slot, String id) implements Closeable {
     private static final Map<String, String> IMPATIENT = Map.of("socketTimeout", "5");
 
     private static final int PROBES = 5;
+    private static final int ANSWER_SECONDS = 5;
 
     /**
      * The id of the snapshot that tasks should read, or the empty string.
@@ -60,7 +61,7 @@ record Snapshot(Slot slot, String id) implements Closeable {
             session.execute("SET LOCAL idle_in_transaction_session_timeout = 0"); // as pg_dump does
             String id = session.texts("SELECT pg_export_snapshot()").get(0);
             usable = isUsable(database, id, session.isPooled());
-            return usable ? Optional.of(new Snapshot(slot.get(), id)) : Optional.empty();
+            return usable ? Optional.of(new Snapshot(database.url(), slot.get(), id)) : Optional.empty();
         } catch (IllegalPlan unsupported) {
             warnOfNone(database, unsupported.getMessage());
             return Optional.empty();
@@ -126,8 +127,22 @@ record Snapshot(Slot slot, String id) implements Closeable {
         }
     }
 
+    /** Tasks warn of a lost snapshot only in their logs, which nobody reads when the job succeeds. */
     @Override
     public void close() throws IOException {
-        slot.close();
+        try (slot) {
+            if (!isConnected()) {
+                Connectors.warn("The job's snapshot of " + url + " was lost with its connection. Tasks that started"
+                        + " after that have read the rows as they were then; their logs say so.");
+            }
+        }
+    }
+
+    private boolean isConnected() {
+        try {
+            return slot.session().connection().isValid(ANSWER_SECONDS);
+        } catch (SQLException broken) {
+            return false;
+        }
     }
 }

@@ -123,7 +123,9 @@ record SourceColumn(Dialect dialect, String name, String sql, String typeName, i
 
     /** A raw value as a value of a {@link Clause}; empty if the database might not get it back as it was. */
     Optional<String> bound(Object raw) {
-        if (raw instanceof byte[] bytes) {
+        if (dialect == Dialect.MARIADB && typeName.equals("JSON")) {
+            return Optional.empty(); // MySQL would compare with a JSON string of this text, which sorts elsewhere
+        } else if (raw instanceof byte[] bytes) {
             String hex = HexFormat.of().formatHex(bytes);
             return Optional.of(dialect == Dialect.POSTGRES ? "text:\\x" + hex : "bytes:" + hex);
         } else if (raw instanceof Number) {

@@ -128,7 +128,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
         for (SourceColumn column : range.order().unique() ? List.<SourceColumn>of() : fetched) {
             switch (dialect) {
                 case POSTGRES -> terms.add(column.sql() + "::text COLLATE \"C\"");
-                case MARIADB -> terms.add("MD5(" + column.sql() + ")");
+                case MARIADB -> terms.add("SHA2(" + column.sql() + ", 256)"); // MySQL 9.6 has no MD5
                 case SQLITE -> terms.add(column.sql() + " COLLATE BINARY");
                 case OTHER -> {}
             }

@@ -92,7 +92,8 @@ final class ValueReader {
         if (column.dialect() == Dialect.POSTGRES) {
             return PostgresTexts.value(text, typeName, type);
         } else if (type.kind() == Kind.STRING) {
-            return text;
+            boolean bits = column.dialect() == Dialect.MARIADB && typeName.equals("BIT") && column.precision() > 1;
+            return bits ? binaryDigits(new BigInteger(text), column.precision()) : text;
         } else if (column.dialect() == Dialect.SQLITE) { // text is how it keeps all digits of a decimal
             boolean number = Number.class.isAssignableFrom(type.javaClass())
                     && type.pattern().isEmpty();
@@ -117,6 +118,12 @@ final class ValueReader {
             case Types.DATE -> LocalDate.parse(text);
             default -> LocalDateTime.parse(text.replace(' ', 'T'));
         };
+    }
+
+    /** As PostgreSQL prints bits, and as text is written to them: the number 10 would come back as 2. */
+    private static String binaryDigits(BigInteger bits, int length) {
+        String digits = bits.toString(2);
+        return "0".repeat(Math.max(0, length - digits.length())) + digits;
     }
 
     /** The last bit is the lowest of the last byte. */

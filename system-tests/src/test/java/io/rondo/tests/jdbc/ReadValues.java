@@ -155,6 +155,7 @@ final class ReadValues {
             tinyint(1) | = | 5 | Flag | refused
             tinyint(1) | = | 1 | Flag | true
             bit(8) | 49 | 1 | Int | 49
+            bit(8) | 49 | 1 | Text | 00110001
             bit(16) | 16706 | AB | Bytes | 4142
             decimal(65,30) | = | -99999999999999999999999999999999999.000000000000000000000000000010 | Exact | =
             decimal(6,3) | = | 1.000 | Exact | =

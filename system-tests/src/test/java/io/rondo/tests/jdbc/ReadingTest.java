@@ -28,7 +28,10 @@ import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.PgBouncer;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases.Kind;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -327,6 +330,31 @@ class ReadingTest {
     @Test
     void allTasksReadOneSnapshotUntilTheSubmitterLetsGo() throws Exception {
         assertOneSnapshotWhileHeld(DATABASES.url(Kind.POSTGRES), "direct", () -> null);
+    }
+
+    @Test
+    void theSubmitterSaysInPlainWordsThatItHasLostTheSnapshot() throws Exception {
+        fill(Kind.POSTGRES, "lost", ROWS);
+        PrintStream before = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            try (HeldResources held = new HeldResources()) {
+                Planned.of(jdbc(Kind.POSTGRES).rows("lost", Row.class), held);
+            }
+            assertEquals("", printed.toString(StandardCharsets.UTF_8));
+            try (HeldResources held = new HeldResources()) {
+                Planned.of(jdbc(Kind.POSTGRES).rows("lost", Row.class), held);
+                sql(
+                        Kind.POSTGRES,
+                        "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
+                                + " WHERE state = 'idle in transaction'");
+            }
+        } finally {
+            System.setErr(before);
+        }
+        String warning = printed.toString(StandardCharsets.UTF_8);
+        assertTrue(warning.startsWith("The job's snapshot of jdbc:postgresql:"), warning);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.rondo.worker.run;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.ProcessLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * so another stands for them.
  */
 public final class HadoopRuns {
-    private static final Logger LOG = LoggerFactory.getLogger(HadoopRuns.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.NOTICES);
     private static final String PROGRAM = "io.rondo.mapreduce.program.HadoopProgram";
     private static final String STAND_IN = "io.rondo.mapreduce.commit.DeadJobProgram";
     private static final Pattern ON_SERVER = Pattern.compile("(?s)(?!rondo:)(\\w+://[^/]+)/.*");

@@ -2,6 +2,7 @@ package io.rondo.worker.run;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** The beginning of one run: while its job is planned, it recovers the dead runs that are in its way. */
 public final class RunStart implements PlanningListener {
-    private static final Logger LOG = LoggerFactory.getLogger(RunStart.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.NOTICES);
 
     private final RunSites sites;
     private final Executor lastStep;

@@ -27,9 +27,18 @@ public final class Load implements Program {
             LocalDate day,
             String customer,
             @Decimal(precision = 12, scale = 2) BigDecimal amount) {
+        /** A row that is refused here is set aside. One that only a table refuses would fail every run. */
         Order {
-            if (day == null || customer == null || amount == null) { // the row is set aside
+            if (day == null || customer == null || amount == null) {
                 throw new IllegalArgumentException("an order needs a day, a customer and an amount");
+            }
+            BigDecimal digits = amount.stripTrailingZeros();
+            if (digits.scale() > 2 || (long) digits.precision() - digits.scale() > 10) {
+                throw new IllegalArgumentException(
+                        "an amount has at most ten digits before the point and two after it");
+            }
+            if (customer.length() > 200 || customer.indexOf('\0') >= 0) {
+                throw new IllegalArgumentException("a customer has at most 200 characters, and none is NUL");
             }
         }
     }

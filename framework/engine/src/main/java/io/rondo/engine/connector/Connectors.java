@@ -1,6 +1,7 @@
 package io.rondo.engine.connector;
 
 import io.rondo.base.lifecycle.BoundedWait;
+import io.rondo.base.log.ProcessLog;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,6 @@ public final class Connectors {
 
     /** Tells the user of something that does not fail the job. */
     public static void warn(String message) {
-        LoggerFactory.getLogger(Connectors.class).warn("{}", message);
+        LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
     }
 }

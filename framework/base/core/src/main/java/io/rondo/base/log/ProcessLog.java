@@ -3,6 +3,7 @@ package io.rondo.base.log;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,9 @@ import java.util.function.Predicate;
  * in java.util.logging too. What jobs log goes where their standard error goes. Thread-safe.
  */
 public final class ProcessLog {
+    /** The logger of sentences for a command's user, which a command prints without time, level and name. */
+    public static final String NOTICES = "io.rondo.notice";
+
     private static final long FILE_BYTES = 16 << 20;
 
     private static volatile LogLevels levels = LogLevels.DEFAULTS;
@@ -135,6 +139,8 @@ public final class ProcessLog {
         LineWriter ofDaemon = daemon;
         if (!LogLevels.isOfEngine(event.logger()) && (ofDaemon == null || inTask.getAsBoolean())) {
             System.err.print(event.inFull(OffsetDateTime.now(ZoneId.systemDefault())));
+        } else if (ofDaemon == null && event.logger().equals(NOTICES)) {
+            System.err.println(ControlCharacters.escaped(event.message()));
         } else {
             (ofDaemon == null ? OfCommand.WRITER : ofDaemon).write(event);
             if (showsWarnings && event.level().compareTo(LogLevel.WARN) >= 0) {

@@ -1,0 +1,16 @@
+package io.rondo.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.sql.Types;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SourceColumnTest {
+    /** As JSON 75 is below 150, and as text above it, so such ranges would overlap. */
+    @Test
+    void theJsonOfMySqlBoundsNoRange() {
+        SourceColumn json = new SourceColumn(Dialect.MARIADB, "j", "j", "JSON", Types.LONGVARCHAR, 0);
+        assertEquals(Optional.empty(), json.bound("75"));
+    }
+}
