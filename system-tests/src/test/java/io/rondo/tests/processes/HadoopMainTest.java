@@ -4,9 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.security.Secrets;
 import io.rondo.cli.SubmitCommand;
 import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.dfs.model.StorePath;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.Networks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,6 +152,22 @@ class HadoopMainTest {
         assertTrue(ended.out().contains("no word"), ended.out());
         assertTrue(ended.errors().contains(ended.out()), ended.errors());
         assertFalse(Files.exists(directory.resolve("out")));
+    }
+
+    @Test
+    void aClusterGetsTheJarButNoSecretAndItsStoreHasThePathsWithoutAScheme() throws Exception {
+        try (MiniCluster cluster =
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+            String master = cluster.master().orElseThrow().toString();
+            Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x"), input(), "/out");
+
+            assertEquals(0, ended.exit(), ended.errors());
+            assertTrue(ended.errors().contains("do not get fs.s3a.secret.key"), ended.errors());
+            assertTrue(ended.errors().contains("\tMap input records=1\n"), ended.errors());
+            assertEquals(
+                    "WORDnone\n", new String(cluster.store().readAll("/out/part-m-00000"), StandardCharsets.UTF_8));
+            assertEquals(List.of(), cluster.store().list(StorePath.TEMPORARY_DIRECTORY));
+        }
     }
 
     @Test
