@@ -789,6 +789,7 @@
                       <include>*:*:*:jar:test</include>
                       <!-- For Hadoop's jobs, and loaded only with them. -->
                       <include>ch.qos.reload4j:reload4j:*:jar:runtime</include>
+                      <include>ch.qos.reload4j:reload4j:*:jar:provided</include>
                     </includes>
                   </bannedDependencies>
                 </rules>

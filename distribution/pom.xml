@@ -20,7 +20,7 @@
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
     <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
     <rondo.groups-of-drivers>org.postgresql,org.xerial,org.checkerframework</rondo.groups-of-drivers>
-    <rondo.jars-of-mapreduce>rondo-mapreduce,hadoop-mapreduce-client-core,hadoop-mapreduce-client-common,hadoop-yarn-api,hadoop-yarn-client,hadoop-yarn-common,hadoop-streaming</rondo.jars-of-mapreduce>
+    <rondo.jars-of-mapreduce>rondo-mapreduce,hadoop-mapreduce-client-core,hadoop-mapreduce-client-common,hadoop-yarn-api,hadoop-yarn-client,hadoop-yarn-common,hadoop-streaming,reload4j</rondo.jars-of-mapreduce>
   </properties>
   <dependencies>
     <dependency>
@@ -55,6 +55,12 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-mapreduce</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Hadoop's jobs expect it. The parent gives it the scope test wherever a library brings it. -->
+    <dependency>
+      <groupId>ch.qos.reload4j</groupId>
+      <artifactId>reload4j</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -137,11 +143,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.reload4j</groupId>
-      <artifactId>reload4j</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

@@ -49,7 +49,13 @@ class HadoopMainTest {
             import org.apache.hadoop.mapreduce.lib.jobcontrol.*;
             public class Driver {
                 static ControlledJob job(String in, String out) throws Exception {
+                    for (String site : java.util.List.of("core", "hdfs", "mapred", "yarn")) {
+                        Driver.class.getResource("/" + site + "-site.xml").openStream().close();
+                    }
                     Job job = Job.getInstance();
+                    if (job.getConfiguration().getBoolean("copy", false)) {
+                        job.getConfiguration().forEach(one -> job.getConfiguration().set(one.getKey(), one.getValue()));
+                    }
                     job.setMapperClass(Upper.class);
                     job.setNumReduceTasks(0);
                     org.apache.hadoop.mapreduce.lib.input.FileInputFormat.addInputPath(job, new Path(in));
@@ -159,10 +165,10 @@ class HadoopMainTest {
         try (MiniCluster cluster =
                 MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
             String master = cluster.master().orElseThrow().toString();
-            Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x"), input(), "/out");
+            Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x", "-D", "copy=true"), input(), "/out");
 
             assertEquals(0, ended.exit(), ended.errors());
-            assertTrue(ended.errors().contains("do not get fs.s3a.secret.key"), ended.errors());
+            assertTrue(ended.errors().contains("do not get fs.s3a.secret.key. "), ended.errors());
             assertTrue(ended.errors().contains("\tMap input records=1\n"), ended.errors());
             assertEquals(
                     "WORDnone\n", new String(cluster.store().readAll("/out/part-m-00000"), StandardCharsets.UTF_8));

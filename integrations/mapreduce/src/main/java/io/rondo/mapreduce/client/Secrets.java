@@ -10,7 +10,7 @@ import org.apache.hadoop.conf.Configuration;
 final class Secrets {
     private static final Pattern KEY = Pattern.compile("(?i).*(password|passwd|keystore\\.pass|secret|credential"
             + "|(secret|access|encryption|private)[._-]?key(id)?|(session|refresh|access)[._-]?token)"
-            + "|fs\\.azure\\.(account\\.key|sas)\\..*");
+            + "|fs\\.azure\\.(account\\.key|sas)\\.(?!expiry\\.period$).*");
 
     private static final Pattern URL_WITH_PASSWORD =
             Pattern.compile("(?is)jdbc:.*(\\W(password|pwd)=(?!\\$\\{env\\.)|//[^/@:]*:(?!\\$\\{env\\.)[^/@]*@).*");

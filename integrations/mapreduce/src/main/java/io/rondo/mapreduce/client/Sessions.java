@@ -32,6 +32,9 @@ public final class Sessions {
     private static final String PREFIX = "rondo.";
     private static final long ABORT_SECONDS = 300;
 
+    /** Pig keeps a task's context in a static field, so tasks that share a JVM would count into one another's. */
+    private static final String PIG = "org/apache/pig/tools/pigstats/PigStatusReporter.class";
+
     /** The master removes what a client leaves, so a cluster that is gone is not waited for. */
     private static final long CLEANING_SECONDS = 3;
 
@@ -107,6 +110,11 @@ public final class Sessions {
     public static Settings settings(Configuration conf) {
         Map<String, String> given = new TreeMap<>();
         conf.getPropsWithPrefix(PREFIX).forEach((key, value) -> given.put(PREFIX + key, value));
+        Settings settings = Settings.load(Settings.file(), given);
+        if (settings.given().containsKey(SettingKey.JVM_PER_TASK.key()) || conf.getResource(PIG) == null) {
+            return settings;
+        }
+        given.put(SettingKey.JVM_PER_TASK.key(), "true");
         return Settings.load(Settings.file(), given);
     }
 

@@ -41,6 +41,9 @@ final class Submission {
     /** A poll costs no call, since {@link FollowedJob} has the answer. */
     private static final int POLL_MILLIS = 25;
 
+    private static final Map<String, Integer> HADOOPS_POLL_MILLIS =
+            Map.of(Job.COMPLETION_POLL_INTERVAL_KEY, 5_000, Job.PROGRESS_MONITOR_POLL_INTERVAL_KEY, 1_000);
+
     private static final String DEFAULT_QUEUE = "default";
 
     /** Where the generic option {@code -files} puts its value. */
@@ -80,11 +83,11 @@ final class Submission {
         addLaunchersFiles();
         conf.set(MRJobConfig.SHARED_CACHE_MODE, "disabled"); // a service of YARN
         conf.setBoolean(Job.USE_WILDCARD_FOR_LIBJARS, false);
-        for (String key : List.of(Job.COMPLETION_POLL_INTERVAL_KEY, Job.PROGRESS_MONITOR_POLL_INTERVAL_KEY)) {
-            if (isDefault(conf, key)) {
+        HADOOPS_POLL_MILLIS.forEach((key, usual) -> {
+            if (conf.getInt(key, usual) == usual) { // by value, since some programs copy each property
                 conf.setInt(key, POLL_MILLIS);
             }
-        }
+        });
     }
 
     private void addLaunchersFiles() {

@@ -25,6 +25,8 @@ import org.apache.hadoop.mapreduce.protocol.ClientProtocolProvider;
 final class ClientClassLoader extends HadoopClassLoader {
     private static final String FRAMEWORKS = "META-INF/services/" + ClientProtocolProvider.class.getName();
     private static final String CONF_DIR = "HADOOP_CONF_DIR";
+    private static final List<String> SITE_FILES =
+            List.of("core-site.xml", "hdfs-site.xml", "mapred-site.xml", "yarn-site.xml");
 
     static {
         registerAsParallelCapable();
@@ -51,13 +53,26 @@ final class ClientClassLoader extends HadoopClassLoader {
         Path unpacked = Files.createDirectory(scratch.resolve("jar"));
         List<Path> inside = HadoopJars.unpack(jar, unpacked, true);
         List<URL> urls = new ArrayList<>();
-        for (List<Path> entries : List.of(List.of(generated), conf, List.of(unpacked, jar), inside, libraries, more)) {
+        List<Path> last = List.of(emptySite(scratch.resolve("site")));
+        for (List<Path> entries :
+                List.of(List.of(generated), conf, List.of(unpacked, jar), inside, libraries, more, last)) {
             for (Path entry : entries) {
                 urls.add(url(entry));
             }
         }
         return new ClientClassLoader(
                 urls, generated, Stream.concat(conf.stream(), more.stream()).toList());
+    }
+
+    /** Every installation of Hadoop has these files, and programs such as Pig do not start without them. */
+    private static Path emptySite(Path directory) throws IOException {
+        Files.createDirectory(directory);
+        for (String name : SITE_FILES) {
+            if (ClientClassLoader.class.getClassLoader().getResource(name) == null) {
+                Files.writeString(directory.resolve(name), "<configuration/>\n");
+            }
+        }
+        return directory;
     }
 
     private static URL url(Path entry) throws IOException {
