@@ -165,7 +165,8 @@ class HadoopMainTest {
         try (MiniCluster cluster =
                 MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
             String master = cluster.master().orElseThrow().toString();
-            Ended ended = driver(List.of("--cluster", master, "-D", "fs.s3a.secret.key=x", "-D", "copy=true"), input(), "/out");
+            Ended ended = driver(
+                    List.of("--cluster", master, "-D", "fs.s3a.secret.key=x", "-D", "copy=true"), input(), "/out");
 
             assertEquals(0, ended.exit(), ended.errors());
             assertTrue(ended.errors().contains("do not get fs.s3a.secret.key. "), ended.errors());

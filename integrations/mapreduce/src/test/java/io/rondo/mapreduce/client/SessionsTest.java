@@ -21,7 +21,8 @@ class SessionsTest {
         Configuration conf = new Configuration(false);
         assertFalse(Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK));
 
-        try (URLClassLoader withPig = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+        try (URLClassLoader withPig =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
             conf.setClassLoader(withPig);
             assertTrue(Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK));
 
