@@ -47,17 +47,15 @@ public final class CommitPlan {
         try {
             JobConf conf = job.conf();
             Notes notes = new Notes(job, conf);
-            Optional<byte[]> chosen = notes.read(Notes.PLAN);
-            CommitPlan plan = new CommitPlan(new Properties());
-            if (chosen.isPresent()) {
-                plan.values.load(new ByteArrayInputStream(chosen.get()));
-            } else {
-                plan.choose(conf, job.id());
-                ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                plan.values.store(bytes, null);
-                notes.begin();
-                notes.write(Notes.PLAN, bytes.toByteArray());
+            if (notes.has(Notes.PLAN)
+                    || (job.given().isEmpty() && !new Directories(job.directory(), conf).exists(job.confFile()))) {
+                return read(job); // a late worker must not bring an ended job back
             }
+            CommitPlan plan = chosenFor(job);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            plan.values.store(bytes, null);
+            notes.begin();
+            notes.write(Notes.PLAN, bytes.toByteArray());
             return plan;
         } catch (IOException e) {
             throw new UncheckedIOException("The output of " + job.id() + " cannot be used: " + e.getMessage(), e);
@@ -65,6 +63,17 @@ public final class CommitPlan {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new InterruptedIOException("interrupted while a job was submitted"));
         }
+    }
+
+    /** What was chosen. Throws if the job's notes are not there. */
+    static CommitPlan read(StagedJob job) throws IOException {
+        byte[] chosen = new Notes(job, job.conf())
+                .read(Notes.PLAN)
+                .orElseThrow(() -> new IOException(job.directory() + " is not there. Either the job is over, or this"
+                        + " machine does not see that directory as the others do."));
+        CommitPlan plan = new CommitPlan(new Properties());
+        plan.values.load(new ByteArrayInputStream(chosen));
+        return plan;
     }
 
     /** What the first call of {@link #of} would choose now. Nothing is written. */

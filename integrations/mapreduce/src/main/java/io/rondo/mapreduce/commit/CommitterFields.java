@@ -1,11 +1,9 @@
 package io.rondo.mapreduce.commit;
 
-import java.io.ByteArrayInputStream;
+import io.rondo.base.wire.Wire;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -25,6 +23,10 @@ final class CommitterFields {
     private final OutputCommitter committer;
     private final Map<String, Field> fields = new TreeMap<>();
     private final Map<String, Object> before = new HashMap<>();
+
+    private record Change(String field, FieldValue value) {}
+
+    private record Changes(List<Change> carried, List<String> lost) {}
 
     /** Remembers the fields as they are now. */
     CommitterFields(OutputCommitter committer) {
@@ -47,9 +49,13 @@ final class CommitterFields {
         }
     }
 
-    /** Shows changes within an object too, if it can be serialized. */
+    /** Shows changes within an object too, if it has a form as bytes. Java's form is only compared, never read. */
     private static Object fingerprint(Object value) {
-        return serialized(value).<Object>map(HexFormat.of()::formatHex).orElse(System.identityHashCode(value));
+        return FieldValue.of(value)
+                .map(carried -> Wire.of(FieldValue.class).encode(carried))
+                .or(() -> serialized(value))
+                .<Object>map(HexFormat.of()::formatHex)
+                .orElse(System.identityHashCode(value));
     }
 
     private static Optional<byte[]> serialized(Object value) {
@@ -62,39 +68,27 @@ final class CommitterFields {
         return Optional.of(bytes.toByteArray());
     }
 
-    /** The fields that have changed since, by name. One that cannot be serialized has no bytes. */
+    /** The fields that have changed since. */
     byte[] changes() {
-        Map<String, byte[]> changed = new TreeMap<>();
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
         fields.forEach((name, field) -> {
             if (!fingerprint(value(field)).equals(before.get(name))) {
-                changed.put(name, serialized(value(field)).orElse(new byte[0]));
+                FieldValue.of(value(field))
+                        .ifPresentOrElse(
+                                value -> changes.carried().add(new Change(name, value)),
+                                () -> changes.lost().add(name));
             }
         });
-        return serialized(changed).orElseThrow();
+        return Wire.of(Changes.class).encode(changes);
     }
 
     /** Applies the {@link #changes} of another committer of the job. Returns the fields that could not be carried. */
-    List<String> restore(byte[] changes) throws IOException, ReflectiveOperationException {
-        List<String> lost = new ArrayList<>();
-        for (Map.Entry<?, ?> change : ((Map<?, ?>) deserialized(changes)).entrySet()) {
-            byte[] value = (byte[]) change.getValue();
-            if (value.length == 0) {
-                lost.add((String) change.getKey());
-            } else {
-                fields.get((String) change.getKey()).set(committer, deserialized(value));
-            }
+    List<String> restore(byte[] bytes) throws IOException, ReflectiveOperationException {
+        Changes changes = Wire.of(Changes.class).decode(bytes);
+        for (Change change : changes.carried()) {
+            fields.get(change.field())
+                    .set(committer, change.value().make(committer.getClass().getClassLoader()));
         }
-        return lost;
-    }
-
-    private Object deserialized(byte[] bytes) throws IOException, ClassNotFoundException {
-        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes)) {
-            @Override
-            protected Class<?> resolveClass(ObjectStreamClass type) throws ClassNotFoundException {
-                return Class.forName(type.getName(), false, committer.getClass().getClassLoader());
-            }
-        }) {
-            return in.readObject();
-        }
+        return changes.lost();
     }
 }

@@ -7,12 +7,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,12 +59,32 @@ final class Directories {
         return java.nio.file.Path.of(path.toUri().getPath());
     }
 
+    /** Throws if that cannot be told, where Java's own method says no. */
     boolean exists(Path path) throws IOException {
-        return local ? Files.exists(onDisk(path), LinkOption.NOFOLLOW_LINKS) : files.exists(path);
+        if (!local) {
+            return files.exists(path);
+        }
+        try {
+            Files.readAttributes(onDisk(path), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (FileSystemException e) { // no subclass says that an ancestor is a file
+            for (Path above = path.getParent(); above != null; above = above.getParent()) {
+                if (Files.isRegularFile(onDisk(above))) {
+                    return false;
+                }
+            }
+            throw e;
+        }
     }
 
     boolean isFile(Path path) throws IOException {
         return exists(path) && !files.getFileStatus(path).isDirectory();
+    }
+
+    boolean isLink(Path path) {
+        return local && Files.isSymbolicLink(onDisk(path));
     }
 
     /** Sorted by name; empty if the directory is missing. */
@@ -200,7 +222,7 @@ final class Directories {
     Optional<String> obstacleToMove(Path directory) throws IOException {
         if (directory.isRoot()) {
             return Optional.of("is the root of its file system");
-        } else if (local && Files.isSymbolicLink(onDisk(directory))) {
+        } else if (isLink(directory)) {
             return Optional.of("is a symbolic link");
         } else if (local
                 && !Files.getFileStore(onDisk(directory)).equals(Files.getFileStore(onDisk(directory.getParent())))) {

@@ -93,10 +93,10 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
     @Override
     public SinkWriter<K, V> open(Attempt attempt) throws IOException, InterruptedException {
         StagedJob job = staged(attempt.job());
-        requireReserved(job);
+        CommitPlan plan = CommitPlan.read(job);
         FormatWriter<K, V> writer = new FormatWriter<>(job, attempt, keyType, valueType);
         try {
-            writer.begin();
+            writer.begin(plan);
             return writer;
         } catch (IOException | InterruptedException | RuntimeException e) {
             try (writer) {
@@ -109,39 +109,38 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
         return new Notes(job, job.conf()).has(Notes.PLAN);
     }
 
-    private static void requireReserved(StagedJob job) throws IOException {
-        if (!isReserved(job)) {
-            throw new IOException(job.directory() + " is not there. Either the job is over, or this machine does not"
-                    + " see that directory as the others do.");
-        }
-    }
-
     @Override
     public Committer committer(String name, long call) {
         StagedJob job = staged(name);
         return new Committer() {
             private Committer steps() throws IOException {
-                return new HadoopOutput(job).committer(name, call);
+                return new OutputSteps(job, CommitPlan.read(job), name);
             }
 
             @Override
             public void reserve() throws Exception {
-                steps().reserve();
+                try {
+                    new OutputSteps(job, CommitPlan.of(job), name).reserve();
+                } catch (IllegalPlan e) {
+                    // A late call has made the notes again, and no cleaning follows it.
+                    if (!new Notes(job, job.conf()).has(Notes.CHECKED)) {
+                        clean(Optional.empty());
+                    }
+                    throw e;
+                }
             }
 
             @Override
             public String prepare(List<String> written) throws Exception {
-                requireReserved(job);
                 return steps().prepare(written);
             }
 
             @Override
             public void publish(String prepared) throws Exception {
                 Path destination = setup.hadoopPath();
-                if (isReserved(job)) {
+                if (isReserved(job)
+                        || (!prepared.isEmpty() && !new Directories(destination, job.conf()).exists(destination))) {
                     steps().publish(prepared);
-                } else if (!prepared.isEmpty() && !new Directories(destination, job.conf()).exists(destination)) {
-                    requireReserved(job);
                 }
             }
 

@@ -2,12 +2,15 @@ package io.rondo.mapreduce.commit;
 
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.mapreduce.format.FormatSetup;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.writable.PlainType;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.hadoop.fs.FileSystem;
@@ -26,10 +29,13 @@ import org.apache.hadoop.mapreduce.TaskAttemptID;
 import org.apache.hadoop.mapreduce.TaskID;
 import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.util.ReflectionUtils;
+import org.slf4j.LoggerFactory;
 
 /** One attempt of a {@link FormatSink}. It calls the format and its committer as one of Hadoop's reducers does. */
 final class FormatWriter<K, V> implements SinkWriter<K, V> {
-    private final StagedJob job;
+    /** A sink cannot report progress, and each request to a bucket has a time limit of its own. */
+    private static final Duration LONGEST_UPLOAD = Duration.ofDays(1);
+
     private final Attempt attempt;
     private final Optional<PlainType<K, ?>> keys;
     private final Optional<PlainType<V, ?>> values;
@@ -43,9 +49,9 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
     private OutputCommitter committer;
 
     private RecordWriter<Object, Object> writer;
+    private boolean writesHiddenFiles;
 
     FormatWriter(StagedJob job, Attempt attempt, Class<K> keyType, Class<V> valueType) throws IOException {
-        this.job = job;
         this.attempt = attempt;
         this.keys = PlainType.of(keyType);
         this.values = PlainType.of(valueType);
@@ -56,10 +62,10 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
     }
 
     @SuppressWarnings("unchecked")
-    void begin() throws IOException, InterruptedException {
+    void begin(CommitPlan plan) throws IOException, InterruptedException {
         FormatSetup.describe(id, conf);
         conf.set(MRConfig.LOCAL_DIR, scratch.toString());
-        commit.bind(CommitPlan.of(job), attempt.job());
+        commit.bind(plan, attempt.job());
         context = Committers.context(conf, id);
         OutputFormat<Object, Object> format = conf.getUseNewReducer()
                 ? ReflectionUtils.newInstance(
@@ -72,6 +78,9 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
                         ? files.getTaskAttemptPath((org.apache.hadoop.mapred.TaskAttemptContext) context)
                         : FileOutputFormat.getOutputPath(conf));
         context = Committers.context(conf, id);
+        writesHiddenFiles = plan.isHidden()
+                && (FileOutputFormat.class.isAssignableFrom(Committers.format(conf))
+                        || format instanceof org.apache.hadoop.mapreduce.lib.output.FileOutputFormat);
         committer.setupTask(context);
         writer = format == null ? ofOldApi() : format.getRecordWriter(context);
     }
@@ -108,26 +117,44 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
 
     @Override
     public String prepare() throws IOException, InterruptedException {
-        writer.close(context);
+        RecordWriter<Object, Object> closing = writer;
+        writer = null;
+        closing.close(context);
         if (committer.needsTaskCommit(context)) {
             commit.beforeCommitTask();
             committer.commitTask(context);
         }
         committer = null;
-        commit.finish();
+        BoundedWait wait = new BoundedWait(LONGEST_UPLOAD);
+        try (wait) {
+            commit.finish();
+        }
         return commit.receipt();
     }
 
-    /** A failed attempt's writer stays open, since closing is how some formats, such as that for databases, commit. */
     @Override
     public void close() throws IOException {
-        try {
+        Closeable removal = () -> FileUtil.fullyDelete(scratch.toFile());
+        Closeable files = commit::close;
+        try (removal;
+                files) {
             if (committer != null) {
+                closeFailedWriter();
                 committer.abortTask(context);
             }
-        } finally {
-            commit.close();
-            FileUtil.fullyDelete(scratch.toFile());
+        }
+    }
+
+    /** Any but a hidden file stays open, since closing is how some formats, such as that for databases, commit. */
+    private void closeFailedWriter() {
+        try {
+            if (writer != null && writesHiddenFiles) {
+                writer.close(context);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | RuntimeException e) {
+            LoggerFactory.getLogger(FormatWriter.class).debug("The file of the failed {} cannot be closed.", id, e);
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,9 @@ final class JobCommitter {
     private static final Map<StagedJob, Ready> SET_UP = new ConcurrentHashMap<>();
 
     private static final Set<String> COMMITTING = Set.of("commitJob", "commitJobInternal", "cleanupJob");
+
+    /** Hadoop does not apply the timeout of tasks to {@code commitJob}, which may copy or rename many files. */
+    private static final Duration LONGEST_COMMIT = Duration.ofDays(1);
 
     private final StagedJob job;
     private final JobConf conf;
@@ -62,9 +67,9 @@ final class JobCommitter {
         if (lost.isEmpty()) {
             return ready;
         } else if (!ready.committer.isRecoverySupported(ready.context)) {
-            throw new IllegalPlan(
-                    "The committer's setupJob has set " + String.join(" and ", lost)
-                            + ", which cannot be serialized, and the job ends in another process. Set that in the constructor.");
+            throw new IllegalPlan("The committer's setupJob has set " + String.join(" and ", lost)
+                    + ", which cannot be carried to the process in which the job ends. Set that in the constructor,"
+                    + " or keep only text, numbers, paths and collections of them.");
         }
         ready.committer.setupJob(ready.context); // as Hadoop's second application master does
         new CommitterFields(ready.committer).restore(changes.get());
@@ -82,7 +87,8 @@ final class JobCommitter {
             throw new IllegalPlan(call + " was interrupted, and the class does not say by isCommitJobRepeatable that it"
                     + " may be called again. " + (hidden ? "Run the job again." : "Check what it has written."));
         }
-        try {
+        BoundedWait wait = new BoundedWait(LONGEST_COMMIT);
+        try (wait) {
             ready.committer.commitJob(ready.context);
         } catch (IOException e) {
             throw repeatable ? e : new UncheckedIOException(call + " has failed: " + e, e);

@@ -70,7 +70,8 @@ final class PendingUploads implements Place {
         }
     }
 
-    private record Manifest(List<PendingObject> objects, boolean marksSuccess) {}
+    /** @param replaced the {@link #version}s of old objects that could be taken for completed uploads */
+    private record Manifest(List<PendingObject> objects, boolean marksSuccess, List<String> replaced) {}
 
     private record Keys(List<String> uris) {}
 
@@ -166,7 +167,7 @@ final class PendingUploads implements Place {
             for (Map.Entry<String, java.nio.file.Path> file : files.entrySet()) {
                 objects.add(upload(file.getValue(), file.getKey(), progress));
             }
-            bucket.put(hidden + receipt(), Wire.of(Manifest.class).encode(new Manifest(objects, false)));
+            bucket.put(hidden + receipt(), Wire.of(Manifest.class).encode(new Manifest(objects, false, List.of())));
             return receipt();
         }
 
@@ -230,7 +231,9 @@ final class PendingUploads implements Place {
         Map<String, PendingObject> byUri = new TreeMap<>(); // a later task's file replaces an earlier one's
         written.forEach(receipt -> manifests.get(receipt).objects().forEach(object -> byUri.put(object.uri(), object)));
         List<PendingObject> objects = List.copyOf(byUri.values());
+        Set<String> replaced = ConcurrentHashMap.newKeySet();
         forEach(objects, object -> {
+            version(object).ifPresent(replaced::add);
             if (!bucket.partsOf(object.id()).equals(Optional.of(object.parts()))) {
                 throw new IllegalPlan("The upload of " + object.uri() + " is lost. If the bucket has a rule that aborts"
                         + " incomplete uploads, it must leave a job enough time. Run the job again.");
@@ -238,18 +241,27 @@ final class PendingUploads implements Place {
         });
         String receipt = "plan-" + UUID.randomUUID();
         boolean marks = conf.getBoolean(FileOutputCommitter.SUCCESSFUL_JOB_OUTPUT_DIR_MARKER, true);
-        bucket.put(hidden + receipt, Wire.of(Manifest.class).encode(new Manifest(objects, marks)));
+        bucket.put(
+                hidden + receipt, Wire.of(Manifest.class).encode(new Manifest(objects, marks, List.copyOf(replaced))));
         requireHeld();
         return receipt;
+    }
+
+    /** Names what is at an upload's key, if that has the upload's length. */
+    private Optional<String> version(PendingObject object) throws IOException {
+        return bucket.stat(object.uri())
+                .filter(present -> present.length() == object.length())
+                .map(present -> object.uri() + " " + present.identity() + " " + present.modifiedMillis());
     }
 
     @Override
     public void publish(String prepared) throws IOException {
         Manifest plan = manifest(prepared);
+        Set<String> replaced = Set.copyOf(plan.replaced());
         forEach(plan.objects(), object -> {
             if (!bucket.complete(object.id(), object.parts())
-                    && bucket.stat(object.uri())
-                            .filter(present -> present.length() == object.length())
+                    && version(object)
+                            .filter(present -> !replaced.contains(present))
                             .isEmpty()) {
                 throw new FileNotFoundException(
                         object.uri() + " is lost: its upload was aborted, or the object deleted.");

@@ -5,6 +5,7 @@ import io.rondo.plan.storage.HiddenNames;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.TaskAttemptID;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputCommitter;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+import org.apache.hadoop.security.AccessControlException;
 
 /**
  * An output on a file system with renames. The job works in a sibling, so that code which looks at the parent of its
@@ -110,16 +112,26 @@ final class SiblingDirectory implements Place {
             conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, number);
         }
         return new HiddenAttempt() {
+            private boolean hasFiles;
+
             @Override
             public void written() throws IOException {
                 requireOpen();
-                files.syncTree(FileOutputCommitter.getTaskAttemptPath(Committers.context(conf, attempt), work));
+                Path own = FileOutputCommitter.getTaskAttemptPath(Committers.context(conf, attempt), work);
+                hasFiles |= files.exists(own);
+                files.syncTree(own);
             }
 
             @Override
             public String handOver(Runnable progress) throws IOException {
                 String receipt = number + "/" + attempt.getTaskID();
-                return plan.isolatesAttempts() && files.exists(new Path(temporary, receipt)) ? receipt : "";
+                if (plan.isolatesAttempts() && files.exists(new Path(temporary, receipt))) {
+                    return receipt;
+                } else if (plan.isolatesAttempts() && hasFiles) {
+                    throw new IOException("The files of a task, in " + new Path(temporary, receipt) + ", are gone.");
+                }
+                requireOpen(); // Hadoop also skips commitTask if the directory is out of reach
+                return "";
             }
 
             @Override
@@ -211,13 +223,34 @@ final class SiblingDirectory implements Place {
                 throw new IOException("A file has taken the place of " + destination + ". Move that away.");
             }
             boolean adding = files.exists(destination);
-            files.move(adding ? destination : ready, adding ? aside : destination);
+            if (adding && holdsAnotherJob(destination)) {
+                files.merge(ready, destination);
+                files.delete(ready);
+            } else {
+                files.move(adding ? destination : ready, adding ? aside : destination);
+            }
         }
         if (files.exists(aside)) {
             files.merge(ready, aside);
             files.delete(ready);
             putBack(aside);
         }
+    }
+
+    /** Such a job would lose its files if the directory were renamed. */
+    private boolean holdsAnotherJob(Path directory) throws IOException {
+        for (Directories.Child child : files.list(directory)) {
+            String name = child.path().getName();
+            try {
+                if ((name.startsWith(".") && name.endsWith(HiddenNames.RESERVED))
+                        || (child.directory() && !files.isLink(child.path()) && holdsAnotherJob(child.path()))) {
+                    return true;
+                }
+            } catch (AccessDeniedException | AccessControlException e) {
+                return true; // it may, and a publication must not fail for ever
+            }
+        }
+        return false;
     }
 
     private void putBack(Path aside) throws IOException {

@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.IllegalPlan;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileUtil;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobContext;
@@ -189,6 +194,83 @@ class CommittersTest {
         assertEquals(
                 Set.of("_SUCCESS", "part-0", "sub/0-1"), StruckJob.files(output).keySet());
         assertEquals(List.of("commitTask 1"), CALLS);
+    }
+
+    public static class Adding extends TextOutputFormat<Object, Object> {
+        @Override
+        public void checkOutputSpecs(JobContext job) {}
+    }
+
+    public static final class Numbering extends Adding {
+        @Override
+        public Path getDefaultWorkFile(TaskAttemptContext task, String extension) throws IOException {
+            return super.getDefaultWorkFile(task, extension);
+        }
+    }
+
+    @Test
+    void filesAreAddedToAnOutputAtOnceUnlessTheFormatMayLookAtIt() throws Exception {
+        Files.writeString(Files.createDirectories(output.resolve("sub")).resolve("old"), "kept");
+        assertTrue(warning(Numbering.class).contains("may need what is in"));
+        StruckJob job = job(Adding.class);
+        String receipt = prepared(job);
+        assertEquals(Set.of("sub/old"), StruckJob.files(output).keySet());
+        job.step().publish(receipt);
+        job.step().clean(Optional.of(receipt));
+        Files.delete(output.resolve("sub/old"));
+        assertWholeAndAlone();
+    }
+
+    @Test
+    void anAttemptWhoseFilesAreOutOfReachFails() throws Exception {
+        StruckJob job = job(TextOutputFormat.class);
+        job.step().reserve();
+        File parent = output.getParent().toFile();
+        assertThrows(
+                IOException.class,
+                () -> job.attempt(
+                        0,
+                        0,
+                        () -> assertTrue(
+                                parent.renameTo(directory.resolve("away").toFile()))));
+    }
+
+    @Test
+    void aPathThatCannotBeExaminedIsNotTakenForMissing() throws Exception {
+        Path root = new Path(directory.toUri());
+        Directories files = new Directories(root, new Configuration());
+        Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
+        Files.createFile(directory.resolve("file"));
+        assertThrows(IOException.class, () -> files.exists(new Path(root, "loop/a")));
+        assertFalse(files.exists(new Path(root, "file/a/b")));
+    }
+
+    @Test
+    void aDirectoryStaysInPlaceWhileAnotherJobWritesBelowIt() throws Exception {
+        StruckJob outer = job(Adding.class);
+        String receipt = prepared(outer);
+        StruckJob inner =
+                new StruckJob(directory, new Path(output.resolve("x/b").toUri()), conf -> {});
+        inner.step().reserve();
+        try (WatchService watch = output.getFileSystem().newWatchService()) {
+            WatchKey parent = output.getParent().register(watch, StandardWatchEventKinds.ENTRY_DELETE);
+            outer.step().publish(receipt);
+            Files.delete(Files.createFile(output.resolveSibling("last")));
+            assertEquals(parent, watch.take());
+            assertEquals("last", parent.pollEvents().get(0).context().toString());
+        }
+        outer.step().clean(Optional.of(receipt));
+        inner.step().publish(inner.step().prepare(List.of(inner.attempt(0, 0))));
+        assertTrue(StruckJob.files(output).keySet().containsAll(Set.of("part-0", "_SUCCESS", "x/b/part-0")));
+    }
+
+    @Test
+    void aLateWorkerDoesNotBringAnEndedJobBack() throws Exception {
+        StruckJob job = job(TextOutputFormat.class);
+        File staging = new File(job.staged.directory().toUri().getPath());
+        FileUtil.fullyDelete(staging);
+        assertThrows(UncheckedIOException.class, () -> new HadoopOutput(job.staged));
+        assertFalse(staging.exists());
     }
 
     private String warning(Class<?> format) throws IOException {

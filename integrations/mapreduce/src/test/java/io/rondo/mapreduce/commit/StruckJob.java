@@ -68,6 +68,10 @@ final class StruckJob {
 
     /** Writes {@code part-TASK} and {@code sub/TASK-ATTEMPT}, and returns the receipt. */
     String attempt(int task, int number) throws Exception {
+        return attempt(task, number, () -> {});
+    }
+
+    String attempt(int task, int number, Runnable afterCommitTask) throws Exception {
         JobConf conf = staged.conf();
         TaskAttemptID id = new TaskAttemptID(new TaskID(staged.id(), TaskType.MAP, task), number);
         AttemptCommit commit = new AttemptCommit(staged, conf, id, () -> {});
@@ -85,6 +89,7 @@ final class StruckJob {
             }
             commit.beforeCommitTask();
             committer.commitTask(context);
+            afterCommitTask.run();
             commit.finish();
             return writer.prepare();
         }
