@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
 
@@ -19,7 +19,10 @@ public final class Session {
     private static final String STAGING = "staging";
 
     private final Engine engine;
-    private final Map<JobID, FollowedJob> jobs = new ConcurrentHashMap<>();
+
+    /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
+    private final Map<JobID, FollowedJob> jobs = new ConcurrentSkipListMap<>();
+
     private TemporaryDirectory directory;
     private JobReports reports;
     private boolean closed;
