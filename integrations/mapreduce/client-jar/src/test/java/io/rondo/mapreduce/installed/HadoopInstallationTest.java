@@ -1,12 +1,14 @@
 package io.rondo.mapreduce.installed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.authority.Authority;
 import io.rondo.authority.Holder;
 import io.rondo.base.config.Settings;
 import io.rondo.client.engine.ClusterEngine;
+import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,11 +46,16 @@ import org.junit.jupiter.params.provider.EnumSource;
  * processes with certificates.
  */
 @Tag("process")
+@Timeout(900)
 class HadoopInstallationTest {
     private static final Path JAR = Path.of(System.getProperty("client.jar"));
     private static final Path STORE_JAR = Path.of(System.getProperty("store.jar"));
     private static final Path EXAMPLES = JAR.resolveSibling("jobs/hadoop-mapreduce-examples.jar");
     private static final Pattern JOB_ID = Pattern.compile("job_[a-z0-9]+_\\d+");
+
+    /** Hadoop would sleep and ask again before it says that there is no such job. */
+    private static final Map<String, String> SITE =
+            Map.of("mapreduce.framework.name", "rondo", "yarn.app.mapreduce.client.job.max-retries", "0");
 
     @TempDir
     static Path directory;
@@ -116,7 +124,7 @@ class HadoopInstallationTest {
         Files.writeString(directory.resolve("in"), "to be or not to be\n");
         ownJar = directory.resolve("own.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(ownJar))) {
-            for (Class<?> type : List.of(MapredJob.class)) {
+            for (Class<?> type : List.of(TroubledJob.class, TroubledJob.Troubled.class, MapredJob.class)) {
                 String file = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(file));
                 try (InputStream in = type.getClassLoader().getResourceAsStream(file)) {
@@ -152,7 +160,7 @@ class HadoopInstallationTest {
             throws IOException, InterruptedException {
         Path site = Files.createTempDirectory(directory, "conf");
         StringBuilder xml = new StringBuilder("<configuration>");
-        Stream.concat(Stream.of(Map.entry("mapreduce.framework.name", "rondo")), settings.entrySet().stream())
+        Stream.concat(SITE.entrySet().stream(), settings.entrySet().stream())
                 .forEach(one -> xml.append("<property><name>%s</name><value>%s</value></property>"
                         .formatted(one.getKey(), one.getValue())));
         Files.writeString(site.resolve("mapred-site.xml"), xml + "</configuration>");
@@ -212,14 +220,60 @@ class HadoopInstallationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aJobIsSubmitted(Hadoop hadoop) throws Exception {
+    void jobsAreSubmittedAndManagedFromOtherProcesses(Hadoop hadoop) throws Exception {
         Map<String, String> ann = settingsOf("ann");
         String in = directory.resolve("in").toUri().toString();
         String out = "rondo:/user/ann/counts-" + hadoop;
         Result counted = hadoopJar(hadoop, ann, EXAMPLES, "wordcount", in, out);
-        submitted(counted);
+        String done = submitted(counted);
         assertHas(counted.err(), "completed successfully", "Map output records=6");
         assertEquals("be\t2\nnot\t1\nor\t1\nto\t2\n", read(out + "/part-r-00000"));
+
+        String running = submitted(hadoopJar(hadoop, ann, ownJar, TroubledJob.class.getName(), in, out + "-never"));
+        String rondoId = engine.jobs().list(1).get(0).job();
+        AttemptQuery maps = new AttemptQuery(rondoId, "map", -1, "", false, null, 0);
+        for (long version = -1; engine.jobs().attempts(maps).matches() < 2; ) {
+            var status = engine.watch(rondoId, version, 1_000);
+            assertFalse(status.state().isFinal(), status.toString());
+            version = status.version();
+        }
+        String attempt = running.replace("job", "attempt") + "_m_000000_";
+
+        Iterator<String> toBob = mapredJob(hadoop, settingsOf("bob"), "-list", "-kill " + running);
+        assertHas(toBob.next(), running, "ann");
+        assertHas(toBob.next(), "Permission denied", "exit code -1");
+
+        Iterator<String> printed = mapredJob(
+                hadoop,
+                ann,
+                "-list",
+                "-list all",
+                "-status " + done,
+                "-counter " + done + " org.apache.hadoop.mapreduce.TaskCounter REDUCE_OUTPUT_RECORDS",
+                "-status job_1_0001",
+                "-events " + running + " 0 10",
+                "-list-attempt-ids " + running + " MAP running",
+                "-list-active-trackers",
+                "-kill-task " + attempt + 1,
+                "-set-priority " + running + " HIGH",
+                "-logs " + running,
+                "-logs " + running + " " + attempt + 0,
+                "-kill " + running,
+                "-kill " + running);
+        assertHas(printed.next(), "Total jobs:1\n", running, "troubled", "RUNNING", rondoId);
+        assertHas(printed.next(), running, done, "word count", "SUCCEEDED");
+        assertHas(printed.next(), "Number of maps: 1\n", "Job state: SUCCEEDED", "Map output records=6");
+        assertEquals("4\nexit code 0\n", printed.next());
+        assertHas(printed.next(), "Could not find job");
+        assertHas(printed.next(), "are: 1\nFAILED " + attempt + 0);
+        assertEquals(attempt + "1\nexit code 0\n", printed.next());
+        assertEquals(engine.jobs().workers().get(0).worker() + "\nexit code 0\n", printed.next());
+        assertHas(printed.next(), "does not end single attempts", "exit code 1");
+        assertHas(printed.next(), "a queue has a priority", "exit code 1");
+        assertHas(printed.next(), "==> " + attempt + "0 <==\n", "a \\u001b[31mred line\n", "exit code 0");
+        assertHas(printed.next(), "red line\n", "exit code 0");
+        assertEquals("Killed job " + running + "\nexit code 0\n", printed.next());
+        assertHas(printed.next(), "has already been killed");
     }
 
     private static String read(String uri) throws IOException {
