@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -36,11 +37,8 @@ public final class RunningCommand<T> extends OutputStream {
     private static final int BLOCK_BYTES = 1 << 16;
     private static final int QUEUED_BLOCKS = 4;
 
-    /**
-     * Input that fits into the pipe can be written whether it is read or not, so chance would decide whether a command
-     * that ignores it fails. Up to this size, which is Hadoop's too, it never does.
-     */
-    private static final int IGNORABLE_BYTES = 128 << 10;
+    /** How long processes that a command has left may hold its standard output without printing. */
+    private static final long SILENCE_SECONDS = 5;
 
     /** How long a command that has failed gets to exit, since its code and last words tell the most. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -87,35 +85,44 @@ public final class RunningCommand<T> extends OutputStream {
         }
     }
 
+    private record Block(ByteBuffer bytes, boolean last) {}
+
     private final TaskCommand command;
     private final Task<T> task;
     private final Watchdog watchdog;
     private final Process process;
     private final CommandErrors errors;
-    /** An empty block ends the input. */
-    private final BlockingQueue<ByteBuffer> input = new ArrayBlockingQueue<>(QUEUED_BLOCKS);
+    private final CommandPipes pipes;
+    private final CommandInput feeder;
+    private final BlockingQueue<Block> input = new ArrayBlockingQueue<>(QUEUED_BLOCKS);
 
     private final BlockingQueue<T> output = new ArrayBlockingQueue<>(QUEUED_BLOCKS);
     private final List<Thread> threads = new ArrayList<>();
     /** Those that wait for the command's output, errors and exit. */
     private final AtomicInteger listening = new AtomicInteger(3);
 
+    private final CountDownLatch outputEnded = new CountDownLatch(1);
+    /** Set whenever a block of output has been passed on. */
+    private volatile boolean printed;
+
+    private volatile boolean outputCut;
+    private volatile boolean gone;
     private volatile Thread waiter;
-    private volatile boolean inputRefused;
     private volatile boolean inputEnded;
     private volatile Throwable threadFailure;
     private volatile boolean closed;
 
     private byte[] block = new byte[BLOCK_BYTES];
     private int filled;
-    private long sentBytes;
     private boolean dropsInput;
 
-    private RunningCommand(TaskCommand command, Task<T> task, Watchdog watchdog, Process process) {
+    private RunningCommand(TaskCommand command, Task<T> task, Watchdog watchdog, CommandPipes pipes) {
         this.command = command;
         this.task = task;
         this.watchdog = watchdog;
-        this.process = process;
+        this.pipes = pipes;
+        this.process = pipes.process;
+        this.feeder = new CommandInput(pipes, () -> gone);
         this.errors = new CommandErrors(task.reporterPrefix());
     }
 
@@ -128,8 +135,8 @@ public final class RunningCommand<T> extends OutputStream {
         try {
             watchdog = new Watchdog(directory);
             CommandDirectory.fill(directory, files);
-            Process process = watchdog.start(CommandDirectory.process(command, directory, files.keySet()));
-            running = new RunningCommand<>(command, task, watchdog, process);
+            ProcessBuilder process = CommandDirectory.process(command, directory, files.keySet());
+            running = new RunningCommand<>(command, task, watchdog, CommandPipes.start(process, watchdog));
             running.startThreads();
             return running;
         } catch (IOException | RuntimeException | Error e) {
@@ -155,7 +162,7 @@ public final class RunningCommand<T> extends OutputStream {
     }
 
     private void startThreads() throws IOException {
-        Reader<T> reader = task.reader(process.getInputStream());
+        Reader<T> reader = task.reader(pipes.output);
         startThread(this::feed, () -> inputEnded = true);
         startThread(() -> readOutput(reader), listening::decrementAndGet);
         startThread(this::readErrors, listening::decrementAndGet);
@@ -181,29 +188,29 @@ public final class RunningCommand<T> extends OutputStream {
         thread.start();
     }
 
-    private void feed() throws InterruptedException {
-        OutputStream pipe = process.getOutputStream();
-        ByteBuffer next;
-        do {
-            next = input.take();
-            try {
-                if (next.hasRemaining()) {
-                    LockSupport.unpark(waiter);
-                    pipe.write(next.array(), 0, next.limit());
-                    pipe.flush();
-                } else {
-                    pipe.close();
-                }
-            } catch (IOException brokenPipe) {
-                inputRefused |= next.hasRemaining();
+    private void feed() throws IOException, InterruptedException {
+        try {
+            Block next = input.take();
+            for (; !next.last(); next = input.take()) {
+                LockSupport.unpark(waiter);
+                feeder.write(next.bytes());
             }
-        } while (next.hasRemaining());
+            feeder.writeLast(next.bytes());
+        } finally {
+            CommandPipes.close(pipes.input);
+        }
     }
 
     private void readOutput(Reader<T> reader) throws IOException, InterruptedException {
-        for (T next = reader.read(); next != null; next = reader.read()) {
-            output.put(next);
-            LockSupport.unpark(waiter);
+        try {
+            for (T next = reader.read(); next != null; next = reader.read()) {
+                output.put(next);
+                printed = true;
+                LockSupport.unpark(waiter);
+            }
+        } finally {
+            outputEnded.countDown();
+            CommandPipes.close(pipes.output);
         }
     }
 
@@ -217,19 +224,34 @@ public final class RunningCommand<T> extends OutputStream {
         errors.endLine();
     }
 
-    /** A process that the command has left behind would hold the pipes open. */
+    /** What the command has left behind may finish its output, and is then killed. */
     private void awaitExit() throws InterruptedException {
         process.waitFor();
-        if (watchdog.release() && !closed) {
-            System.err.println("The command " + command + " has exited, and the processes that it left were killed."
-                    + " If their output matters, let it wait for them.");
+        boolean silent = !hasFailingCode() && !awaitEndOfOutput();
+        boolean killed = watchdog.release();
+        outputCut = silent && killed;
+        gone = true;
+        if (killed && !closed) {
+            System.err.println("The command " + command + " has exited, and the processes that it left were killed.");
         }
+    }
+
+    private boolean awaitEndOfOutput() throws InterruptedException {
+        boolean busy;
+        do {
+            printed = false;
+            busy = !output.isEmpty(); // then it may be the task that is slow
+            if (outputEnded.await(SILENCE_SECONDS, TimeUnit.SECONDS)) {
+                return true;
+            }
+        } while (busy || printed);
+        return false;
     }
 
     @Override
     public void write(int b) throws IOException {
         if (filled == block.length) {
-            send();
+            send(false);
         }
         block[filled++] = (byte) b;
     }
@@ -242,15 +264,14 @@ public final class RunningCommand<T> extends OutputStream {
             System.arraycopy(bytes, offset + done, block, filled, room);
             filled += room;
             done += room;
-            send();
+            send(false);
         }
         System.arraycopy(bytes, offset + done, block, filled, length - done);
         filled += length - done;
     }
 
-    private void send() throws IOException {
-        ByteBuffer full = ByteBuffer.wrap(block, 0, filled);
-        sentBytes += filled;
+    private void send(boolean last) throws IOException {
+        Block full = new Block(ByteBuffer.wrap(block, 0, filled), last);
         block = new byte[BLOCK_BYTES];
         filled = 0;
         do {
@@ -261,10 +282,7 @@ public final class RunningCommand<T> extends OutputStream {
 
     /** Ends the input, and passes on the remaining output. Throws unless the command succeeds. */
     public void finish() throws IOException {
-        if (filled > 0) {
-            send();
-        }
-        send();
+        send(true);
         await(() -> inputEnded || hasFailed(), FOREVER);
         check();
         await(() -> hasEnded() || hasFailed(), FOREVER);
@@ -276,11 +294,11 @@ public final class RunningCommand<T> extends OutputStream {
     }
 
     private boolean hasFailed() {
-        return threadFailure != null || hasStoppedReading() || hasFailingCode();
+        return threadFailure != null || outputCut || hasStoppedReading() || hasFailingCode();
     }
 
     private boolean hasStoppedReading() {
-        return inputRefused && sentBytes > IGNORABLE_BYTES && !dropsInput;
+        return feeder.hasStoppedReading() && !dropsInput;
     }
 
     private boolean hasFailingCode() {
@@ -296,6 +314,9 @@ public final class RunningCommand<T> extends OutputStream {
             throw error;
         } else if (hasFailingCode()) {
             throw failed(exit(process.exitValue()));
+        } else if (outputCut) {
+            throw failed("has exited, but a process that it left kept its standard output open, so records may be"
+                    + " missing. Let it `wait` for that process, or start that with `>/dev/null`.");
         } else if (threadFailure != null) {
             throw failed("wrote output that cannot be read: " + threadFailure + ".");
         } else if (!task.acceptsUnreadInput()) {
@@ -356,5 +377,9 @@ public final class RunningCommand<T> extends OutputStream {
         }
         watchdog.release();
         threads.forEach(Thread::interrupt);
+        if (threads.isEmpty()) {
+            CommandPipes.close(pipes.input);
+            CommandPipes.close(pipes.output);
+        }
     }
 }

@@ -162,9 +162,33 @@ class PipeTest {
     }
 
     @Test
-    void onlyASmallInputMayBeLeftUnread() throws Exception {
-        assertFails(MUCH, lines -> lines.pipe("head -1"), "`head -1` stopped reading");
+    void aCommandThatStopsReadingFailsAtAnySize() throws Exception {
+        for (String input : List.of("x\ny\n", "x\n".repeat(3_000), "x\n".repeat(50_000), MUCH)) {
+            assertFails(input, lines -> lines.pipe("head -1"), "`head -1` stopped reading");
+        }
+        assertEquals("x\n", piped("x\n", "head -1"));
+        assertEquals("x\n", piped("x\ny\n", "head -1; cat /dev/stdin >/dev/null"));
+        assertEquals("", piped("", "cat /dev/stdin"));
+    }
+
+    @Test
+    void onlyASmallInputMayBeIgnored() throws Exception {
+        assertEquals("done\n", piped("x\n", "echo done"));
         assertEquals("done\n", piped("x\n".repeat(60_000), "echo done"));
+        assertFails("x\n".repeat(70_000), lines -> lines.pipe("echo done"), "stopped reading");
+    }
+
+    @Test
+    void whatAChildPrintsAfterTheCommandsExitCounts() throws Exception {
+        String afterExit = "while kill -0 $$ 2>/dev/null; do :; done; seq 50000";
+        assertTrue(piped("x\n", "cat; (" + afterExit + ") &").endsWith("\n50000\n"));
+    }
+
+    @Test
+    @Tag("exhaustive") // it waits for the child in vain
+    void aChildThatKeepsTheOutputOpenFailsTheTask() throws Exception {
+        assertFails("x\n", lines -> lines.pipe(family("cat")), "kept its standard output open");
+        assertNothingIsLeft();
     }
 
     @Test
@@ -176,7 +200,7 @@ class PipeTest {
 
     @Test
     void noProcessOutlivesItsCommandOrItsTask() throws Exception {
-        assertEquals("x\n", piped("x\n", family("cat")));
+        assertEquals("x\n", piped("x\n", "exec 3>&1 >/dev/null; { " + family("} 3>&-; cat >&3")));
         assertNothingIsLeft();
         assertFails(MUCH, lines -> lines.pipe(family("cat")).map(line -> Integer.parseInt(line)), "For input string");
         assertNothingIsLeft();
