@@ -125,6 +125,7 @@ class TasksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void countersKeepTheirNamesAndCountOnlyTheirOwnTask() throws Exception {
         Counters counters = SameAsHadoop.job(directory, (job, out) -> setUp(job, Counting.class, 2, out))
                 .counters()
@@ -146,6 +147,7 @@ class TasksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aJobGetsTheAttemptsThatItAsksForAndCountsTheLastOnly() throws Exception {
         Job job = onRondo((own, out) -> {
             setUp(own, FailsTwice.class, 0, out);
@@ -177,6 +179,7 @@ class TasksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFailedReduceShowsItsKey() throws Exception {
         Job job = onRondo((own, out) -> {
             setUp(own, Fields.class, 1, out);
@@ -278,6 +281,31 @@ class TasksTest {
                 Files.readAllLines(directory.resolve("out/part-r-00000")));
     }
 
+    static final class OpensRelativePath extends Mapper<LongWritable, Text, Text, Text> {
+        @Override
+        public void run(Context context) throws IOException, InterruptedException {
+            org.apache.hadoop.fs.Path relative = new org.apache.hadoop.fs.Path("in/b");
+            long length = relative.getFileSystem(context.getConfiguration())
+                    .getFileStatus(relative)
+                    .getLen();
+            context.write(new Text("length"), new Text(Long.toString(length)));
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void relativePathsAreInTheJobsWorkingDirectory() throws Exception {
+        Files.delete(input.resolve("a"));
+        Configuration conf = SameAsHadoop.conf("rondo", directory);
+        conf.set("rondo.jvm-per-task", "true");
+        Job job = Job.getInstance(conf);
+        job.setWorkingDirectory(path(directory));
+        setUp(job, OpensRelativePath.class, 0, path(directory.resolve("out")));
+
+        assertTrue(job.waitForCompletion(false), job.getStatus().getFailureInfo());
+        assertEquals(List.of("length\t13"), Files.readAllLines(directory.resolve("out/part-m-00000")));
+    }
+
     static final class ByValue extends Reducer<Text, Text, Text, Text> {
         private MultipleOutputs<Text, Text> outputs;
 
@@ -302,6 +330,7 @@ class TasksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void severalInputsAndOutputs() throws Exception {
         SameAsHadoop.job(directory, (job, out) -> {
             setUp(job, Mapper.class, 2, out);
@@ -396,11 +425,13 @@ class TasksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theOldApiFindsItsSplit() throws Exception {
         SameAsHadoop.check(directory, (conf, out) -> JobClient.runJob(oldJob(conf, out)));
     }
 
     @Test
+    @Tag("exhaustive")
     void aFailureOfConfigureIsShownWithoutHadoopsWrappers() throws Exception {
         JobConf conf = oldJob(SameAsHadoop.conf("rondo", directory), path(directory.resolve("out")));
         conf.setBoolean("test.refuse", true);

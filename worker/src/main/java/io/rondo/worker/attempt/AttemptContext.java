@@ -137,7 +137,7 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public <T extends Closeable> T ofJob(Class<T> type, Opener<T> opener) throws IOException, InterruptedException {
-        return code.shared(type, opener);
+        return code.shared(type, opener, this::progress);
     }
 
     @Override

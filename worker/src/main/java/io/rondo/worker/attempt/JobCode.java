@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -166,10 +167,12 @@ public final class JobCode implements AutoCloseable {
         return StageGraph.of(plan, file.sizes());
     }
 
-    /** The one object of this class, which the first attempt that asks opens. */
-    <T extends Closeable> T shared(Class<T> type, WorkerContext.Opener<T> opener)
+    /** The one object of this class, which the first attempt that asks opens. Those that wait for it do not hang. */
+    <T extends Closeable> T shared(Class<T> type, WorkerContext.Opener<T> opener, Runnable progress)
             throws IOException, InterruptedException {
-        opening.lockInterruptibly();
+        while (!opening.tryLock(100, TimeUnit.MILLISECONDS)) {
+            progress.run();
+        }
         try {
             if (!shared.containsKey(type)) {
                 shared.put(type, opener.open());

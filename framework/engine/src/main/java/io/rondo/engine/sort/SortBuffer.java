@@ -59,10 +59,13 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         if (arena.position < entries * ENTRY_MEMORY) {
             return false;
         }
-        int larger = GROWTH * arena.capacity();
-        if (larger > settings.largestSortArena() / 2) {
-            larger = settings.largestSortArena();
-        }
+        int largest = settings.largestSortArena();
+        int step = Math.min(GROWTH * arena.capacity(), largest);
+        int larger = step > largest / 2 ? largest : step;
+        return enlargeTo(larger) || (step < larger && enlargeTo(step));
+    }
+
+    private boolean enlargeTo(int larger) {
         if (larger == arena.capacity() || !settings.share().acquire(2L * (larger - arena.capacity()))) {
             return false;
         }

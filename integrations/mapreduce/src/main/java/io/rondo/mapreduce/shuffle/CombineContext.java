@@ -41,10 +41,18 @@ final class CombineContext<K, V> extends TaskInputOutputContextImpl<K, V, K, V> 
 
     @Override
     public boolean nextKey() throws IOException {
+        boolean skipped = false;
         while (records.groupContinues()) {
-            records.next();
+            skipped = records.next();
         }
-        return nextKeyValue();
+        if (skipped) {
+            read();
+        }
+        pending = records.next();
+        if (pending) {
+            read();
+        }
+        return pending; // at the end, the last key and value stay for the combiner's cleanup
     }
 
     @Override

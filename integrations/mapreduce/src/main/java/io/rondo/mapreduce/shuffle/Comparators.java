@@ -6,7 +6,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.conf.Configured;
 import org.apache.hadoop.io.RawComparator;
 import org.apache.hadoop.io.WritableComparable;
 import org.apache.hadoop.io.WritableComparator;
@@ -51,8 +50,9 @@ final class Comparators {
         return constructors.length == 1 && constructors[0].getParameterCount() == 0;
     }
 
-    /** The registered comparator of the job's keys, under its lock. */
-    static final class OneAtATime extends Configured implements RawComparator<Object> {
+    /** The registered comparator of the job's keys, under its lock. Jobs cast it to the class that it extends. */
+    @SuppressWarnings("rawtypes") // as Hadoop declares the methods
+    static final class OneAtATime extends WritableComparator {
         private WritableComparator shared;
 
         @Override
@@ -61,6 +61,24 @@ final class Comparators {
             if (conf != null) {
                 Class<?> keys = new JobConf(conf).getMapOutputKeyClass();
                 shared = WritableComparator.get(keys.asSubclass(WritableComparable.class), conf);
+            }
+        }
+
+        @Override
+        public Class<? extends WritableComparable> getKeyClass() {
+            return shared.getKeyClass();
+        }
+
+        @Override
+        public WritableComparable newKey() {
+            return shared.newKey();
+        }
+
+        @Override
+        public int compare(WritableComparable a, WritableComparable b) {
+            WritableComparator comparator = shared;
+            synchronized (comparator) {
+                return comparator.compare(a, b);
             }
         }
 

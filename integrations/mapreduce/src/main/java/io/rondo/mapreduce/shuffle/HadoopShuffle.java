@@ -25,7 +25,7 @@ public final class HadoopShuffle {
 
     /** For the task's thread. */
     public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out) {
-        return new MapCollector<>(this::configure, new Sender(out));
+        return new MapCollector<>(this::configure, new Sender(out, () -> order));
     }
 
     /** The result is a {@link JobConfigurable}, which needs the task's configuration before it is read. */

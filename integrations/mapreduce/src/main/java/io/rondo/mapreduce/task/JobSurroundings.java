@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.security.TokenCache;
 import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitMetaInfo;
 import org.apache.hadoop.security.Credentials;
@@ -108,9 +109,26 @@ final class JobSurroundings implements Closeable {
                 conf.setClassLoader(loader);
                 thread.setContextClassLoader(loader);
             }
-            asUser(attempt);
+            asUser(() -> {
+                applyWorkingDirectory(conf);
+                attempt.run();
+            });
         } finally {
             thread.setContextClassLoader(before);
+        }
+    }
+
+    /**
+     * Gives relative paths of Hadoop the meaning that they had for the client. Local ones keep theirs if the cache has
+     * links, which jobs open by such paths too. The submitter's own process needs no change.
+     */
+    private void applyWorkingDirectory(JobConf conf) throws IOException {
+        if (!ownsProcess || conf.get(MRJobConfig.WORKING_DIR) == null) {
+            return;
+        }
+        FileSystem files = conf.getWorkingDirectory().getFileSystem(conf);
+        if (!files.getUri().getScheme().equals("file") || cache.links().isEmpty()) {
+            files.setWorkingDirectory(conf.getWorkingDirectory());
         }
     }
 

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
@@ -27,6 +29,7 @@ import org.apache.hadoop.util.StringUtils;
 /** The copies of a job's distributed cache on a worker. The first of the job's processes there makes them. */
 final class LocalCache {
     private static final String WILDCARD = "*";
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final List<Path> files = new ArrayList<>();
     private final List<Path> archives = new ArrayList<>();
@@ -40,7 +43,10 @@ final class LocalCache {
         LocalCache cache = new LocalCache();
         Path lock = Files.createDirectories(directory).resolve("lock");
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.lock();
+            while (channel.tryLock() == null) {
+                progress.run(); // another process copies, and the task does not hang
+                LockSupport.parkNanos(POLL_NANOS);
+            }
             Copier copier = new Copier(conf, directory, progress);
             // Of two with the same name, Hadoop takes the first, and archives before files.
             cache.add(

@@ -50,7 +50,7 @@ final class MapLoop {
         InputFormat<Object, Object> format = make(context.getInputFormatClass());
         MapInput input = new MapInput(attempt);
         RecordReader<Object, Object> reader = input.open(format, context);
-        RecordWriter<Object, Object> writer = openOutput();
+        RecordWriter<Object, Object> writer = openOutputOrClose(reader::close);
         InputSplit split = (InputSplit) input.split();
         Mapper<Object, Object, Object, Object>.Context own = new WrappedMapper<>()
                 .getMapContext(new MapContextImpl<>(
@@ -65,13 +65,28 @@ final class MapLoop {
 
     private void runOld() throws Exception {
         org.apache.hadoop.mapred.RecordReader<Object, Object> reader = new MapInput(attempt).openOld();
-        RecordWriter<Object, Object> writer = openOutput();
+        RecordWriter<Object, Object> writer = openOutputOrClose(reader::close);
         Steps.Step map = () -> {
             MapRunnable<Object, Object, Object, Object> runner = make(conf.getMapRunnerClass());
             runner.run(reader, Steps.forOldApi(writer), attempt.reporter);
             mapped = true;
         };
-        Steps.thenClose(() -> Steps.thenClose(map, reader::close), () -> writer.close(context));
+        Steps.Step closeWriter = () -> writer.close(context);
+        if (collector == null) {
+            Steps.thenClose(() -> Steps.thenClose(map, reader::close), closeWriter);
+        } else {
+            Steps.thenClose(() -> Steps.thenClose(map, closeWriter), reader::close);
+        }
+    }
+
+    /** The JVM outlives the attempt, so a reader must not stay open. */
+    private RecordWriter<Object, Object> openOutputOrClose(Steps.Step closeReader) throws Exception {
+        try {
+            return openOutput();
+        } catch (Exception | Error e) {
+            Steps.closeAfter(e, closeReader);
+            throw e;
+        }
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // Hadoop's classes are configured without their type arguments

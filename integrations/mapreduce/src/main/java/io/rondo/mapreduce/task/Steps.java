@@ -21,16 +21,20 @@ final class Steps {
         try {
             work.run();
         } catch (Exception | Error e) {
-            try {
-                close.run();
-            } catch (Exception | Error later) {
-                if (later != e) {
-                    e.addSuppressed(later);
-                }
-            }
+            closeAfter(e, close);
             throw e;
         }
         close.run();
+    }
+
+    static void closeAfter(Throwable failure, Step close) {
+        try {
+            close.run();
+        } catch (Exception | Error later) {
+            if (later != failure) {
+                failure.addSuppressed(later);
+            }
+        }
     }
 
     static OutputCollector<Object, Object> forOldApi(RecordWriter<Object, Object> writer) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.mapreduce.SameAsHadoop;
 import io.rondo.mapreduce.SameAsHadoop.Result;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -182,6 +184,23 @@ class ShuffleTest {
         assertTrue(failure.contains("Illegal partition for b (2)"), failure);
     }
 
+    @Test
+    void aCombinerStillHasItsLastKeyInCleanup() throws Exception {
+        Files.writeString(input().resolve("a"), "a b b c c\n");
+        sameWithAllCounters(job -> job.setCombinerClass(WritesLastKey.class));
+    }
+
+    @Test
+    void aComparatorMayLoadACachedFileWhenItFirstCompares() throws Exception {
+        Files.writeString(input().resolve("a"), "a c b\n");
+        Path sign = Files.writeString(directory.resolve("sign"), "-1");
+        Result result = SameAsHadoop.run("rondo", directory, driver(job -> {
+            job.addCacheFile(URI.create(sign.toUri() + "#test-sign"));
+            job.setSortComparatorClass(ByCachedSign.class);
+        }));
+        assertEquals(List.of("c\t1", "b\t1", "a\t1"), result.lines());
+    }
+
     private interface Choices {
         void apply(Job job) throws Exception;
     }
@@ -250,6 +269,30 @@ class ShuffleTest {
         @Override
         public int compare(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
             return super.compare(b, bOffset, bLength, a, aOffset, aLength);
+        }
+    }
+
+    static final class ByCachedSign extends Text.Comparator {
+        private int sign;
+
+        @Override
+        public int compare(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+            try {
+                sign = sign == 0 ? Integer.parseInt(Files.readString(Path.of("test-sign"))) : sign;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return sign * super.compare(a, aOffset, aLength, b, bOffset, bLength);
+        }
+    }
+
+    static final class WritesLastKey extends Reducer<Text, IntWritable, Text, IntWritable> {
+        @Override
+        protected void reduce(Text key, Iterable<IntWritable> values, Context context) {}
+
+        @Override
+        protected void cleanup(Context context) throws IOException, InterruptedException {
+            context.write(context.getCurrentKey(), context.getCurrentValue());
         }
     }
 
