@@ -78,8 +78,9 @@ final class RondoProtocol extends ReportingProtocol {
 
     @Override
     public synchronized JobID getNewJobID() throws IOException {
-        submission = new Submission(session(), conf);
-        return new JobID(THIS_PROCESS, LAST_JOB.incrementAndGet());
+        JobID id = new JobID(THIS_PROCESS, LAST_JOB.incrementAndGet());
+        submission = new Submission(session(), conf, new Path(getStagingAreaDir(), id + "-cache"));
+        return id;
     }
 
     /** Nobody, since Rondo's rules say who may kill a job. */

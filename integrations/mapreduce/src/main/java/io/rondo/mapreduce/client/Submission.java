@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.Job;
 import org.apache.hadoop.mapreduce.JobSubmissionFiles;
 import org.apache.hadoop.mapreduce.MRConfig;
@@ -66,10 +67,14 @@ final class Submission {
     private final boolean sharesClasses;
 
     private final JobClassPath classPath;
+    private final CacheCopies copies;
     private Map<String, String> hidden = Map.of();
 
-    /** @param conf the job's own, of which nothing has been staged yet */
-    Submission(Session session, Configuration conf) throws IOException {
+    /**
+     * @param conf the job's own, of which nothing has been staged yet
+     * @param cache the directory for {@link CacheCopies}
+     */
+    Submission(Session session, Configuration conf, Path cache) throws IOException {
         Refusals.check(conf);
         this.session = session;
         this.conf = conf;
@@ -81,6 +86,8 @@ final class Submission {
         }
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         addLaunchersFiles();
+        this.copies = new CacheCopies(conf, cache);
+        copies.make();
         conf.set(MRJobConfig.SHARED_CACHE_MODE, "disabled"); // a service of YARN
         conf.setBoolean(Job.USE_WILDCARD_FOR_LIBJARS, false);
         HADOOPS_POLL_MILLIS.forEach((key, usual) -> {
@@ -125,6 +132,7 @@ final class Submission {
 
     FollowedJob submit(StagedJob job, Credentials credentials) throws IOException {
         hidden.forEach(conf::set);
+        copies.restoreOptions();
         write(credentials, job);
         SubmitterClasses.Loan loan = sharesClasses ? SubmitterClasses.lend(classPath.loader()) : null;
         Runnable release = () -> {
@@ -132,6 +140,7 @@ final class Submission {
                 loan.close();
             }
             classPath.close();
+            copies.close();
         };
         boolean started = false;
         try {

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RawLocalFileSystem;
@@ -33,6 +34,14 @@ public final class StruckFileSystem extends RawLocalFileSystem {
 
     @Override
     public void access(Path path, org.apache.hadoop.fs.permission.FsAction mode) {}
+
+    /** Hadoop's own status finds permissions only for the scheme {@code file}. */
+    @Override
+    public FileStatus getFileStatus(Path path) throws IOException {
+        FileStatus own = super.getFileStatus(path);
+        return new FileStatus(
+                own.getLen(), own.isDirectory(), 1, own.getBlockSize(), own.getModificationTime(), own.getPath());
+    }
 
     @Override
     public boolean mkdirs(Path path) throws IOException {

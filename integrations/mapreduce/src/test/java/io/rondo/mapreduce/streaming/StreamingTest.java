@@ -68,13 +68,15 @@ class StreamingTest {
 
     private String[] words(String line, Object output) {
         List<String> words = new ArrayList<>(List.of(line.split("\\|")));
-        words.addAll(List.of("-input", input.toString(), "-output", output.toString()));
+        words.addAll(List.of("-input", input.toUri().toString(), "-output", output.toString()));
         return words.toArray(String[]::new);
     }
 
     private Result same(String line) throws Exception {
         return SameAsHadoop.check(directory, (conf, output) -> {
-            engine.forEach(conf::set);
+            if (conf.get("mapreduce.framework.name").equals("rondo")) {
+                engine.forEach(conf::set);
+            }
             assertEquals(0, ToolRunner.run(conf, new StreamJob(), words(line, output)));
         });
     }
@@ -205,6 +207,7 @@ class StreamingTest {
                 ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings))) {
             engine = Map.of("rondo.cluster", cluster.addresses());
             assertTrue(same(COUNT_WITH_AWK).lines().contains("the\t3"));
+            aPythonScriptFindsItsFilesAndVariablesAndCounts();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.client.submit;
 
+import io.rondo.api.Input;
+import io.rondo.api.Output;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.config.SettingKey;
 import io.rondo.engine.planner.JobPlanner.PlannedJob;
@@ -29,9 +31,20 @@ final class JobFeatures {
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS ->
-                job.plan().inputs().stream()
-                        .anyMatch(input -> input.origin().getClass().getName().startsWith(HADOOP_PACKAGES));
+                connectors(job)
+                        .anyMatch(connector -> connector.getClass().getName().startsWith(HADOOP_PACKAGES));
         };
+    }
+
+    /** The sources, sinks and formats. */
+    private static Stream<Object> connectors(PlannedJob job) {
+        return Stream.concat(
+                job.plan().inputs().stream()
+                        .map(input -> input.origin() instanceof Input<?, ?> files ? files.format() : input.origin()),
+                job.plan().outputs().stream()
+                        .map(output -> output.destination() instanceof Output<?, ?> files
+                                ? files.format()
+                                : output.destination()));
     }
 
     private static Stream<String> uris(PlannedJob job) {
