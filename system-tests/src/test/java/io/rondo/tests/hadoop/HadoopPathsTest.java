@@ -4,15 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.authority.Authority;
+import io.rondo.authority.Holder;
+import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.security.PrivateFiles;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.mapreduce.client.Sessions;
+import io.rondo.minicluster.Machines;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.ProcessCluster;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.tests.faults.machines.QuickStarting;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.apache.hadoop.io.LongWritable;
@@ -124,5 +136,59 @@ class HadoopPathsTest {
         assertFalse(job.waitForCompletion(false));
         assertEquals(List.of("a/cache", "a/in"), server.keys(bucket));
         assertEquals(List.of(), server.pendingUploads(bucket));
+    }
+
+    @Test
+    void onAClusterWithCertificatesTasksHaveTheirOwnersRightsAndGrants() throws Exception {
+        String bucket = server.newBucket();
+        String unnamed = server.newBucket();
+        java.nio.file.Path key = directory.resolve("key");
+        PrivateFiles.write(
+                key,
+                "[default]\naws_access_key_id = " + ObjectServer.ACCESS_KEY + "\naws_secret_access_key = "
+                        + ObjectServer.SECRET_KEY + "\n");
+        java.nio.file.Path buckets = Files.writeString(
+                directory.resolve("buckets"),
+                "[" + bucket + "]\nendpoint = " + server.endpoint() + "\nregion = " + ObjectServer.REGION
+                        + "\ncredentials = file " + key + "\nusers = ann\n");
+        Settings settings = Settings.of(Map.of(
+                "rondo.buckets",
+                buckets.toString(),
+                "rondo.session-timeout",
+                "20s",
+                "rondo.worker-timeout",
+                "60s",
+                "rondo.drain-timeout",
+                "0s"));
+        try (ProcessCluster cluster = ProcessCluster.startWithCertificates(
+                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings),
+                new QuickStarting(Machines.here("127.0.0.1")))) {
+            try (Authority authority = Authority.open(cluster.authority())) {
+                authority.renew(Holder.person("ann"), Authority.DEFAULT_LIFETIME);
+            }
+            Configuration admin = new Configuration();
+            admin.set(
+                    "rondo.secrets",
+                    Authority.bundle(cluster.authority(), "admin").toString());
+            try (FileSystem store = FileSystem.newInstance(URI.create("rondo://" + cluster.addresses()), admin)) {
+                store.mkdirs(new Path("/user/ann"));
+                store.setOwner(new Path("/user/ann"), "ann", null);
+            }
+            JobFileSystems.addBuckets();
+            Configuration conf = new Configuration();
+            conf.set("mapreduce.framework.name", "rondo");
+            conf.set("rondo.cluster", cluster.addresses());
+            conf.set(
+                    "rondo.secrets",
+                    Authority.bundle(cluster.authority(), "ann").toString());
+            String home = "rondo://" + cluster.addresses() + "/user/ann/paths";
+            assertWritesOnlyItsOutput(job(conf, home), home);
+            assertWritesOnlyItsOutput(job(conf, "s3a://" + bucket + "/a"), "s3a://" + bucket + "/a");
+            Job refused = job(conf, "s3a://" + unnamed + "/a");
+            assertFalse(refused.waitForCompletion(false));
+            assertTrue(
+                    refused.getStatus().getFailureInfo().contains("may not use the bucket"),
+                    refused.getStatus().getFailureInfo());
+        }
     }
 }

@@ -42,6 +42,7 @@ final class RondoProtocol extends ReportingProtocol {
 
     private final Configuration conf;
     private Session session;
+    private Path stagingArea;
     private Submission submission;
 
     /** The job's version when it had no further events, which need not be asked for again until that changes. */
@@ -167,9 +168,12 @@ final class RondoProtocol extends ReportingProtocol {
     }
 
     @Override
-    public String getStagingAreaDir() throws IOException {
+    public synchronized String getStagingAreaDir() throws IOException {
         try {
-            return session().stagingArea().toString();
+            if (stagingArea == null) {
+                stagingArea = session().stagingArea();
+            }
+            return stagingArea.toString();
         } catch (RondoException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -25,6 +25,7 @@ public final class Session {
 
     private TemporaryDirectory directory;
     private JobReports reports;
+    private int areas;
     private boolean closed;
 
     Session(Engine engine) {
@@ -52,13 +53,16 @@ public final class Session {
         return reports;
     }
 
-    /** A directory that tasks can read and other users cannot. */
+    /**
+     * A directory that tasks can read and other users cannot. On a cluster each call names a new one: Hadoop refuses one
+     * that exists unless it belongs to the system's user, and in the store it belongs to the certificate's holder.
+     */
     synchronized Path stagingArea() throws IOException {
         requireOpen();
         if (directory == null) {
             directory = engine.temporaryDirectory();
         }
-        String uri = directory.output(STAGING);
+        String uri = directory.output(embedded() ? STAGING : STAGING + "-" + ++areas);
         return StoreUri.isInStore(uri)
                 ? new Path("rondo", engine.paths().masters().get(0).toString(), StoreUri.path(uri))
                 : new Path(URI.create(uri));
@@ -77,7 +81,7 @@ public final class Session {
         TemporaryDirectory staging = directory;
         FollowedJob followed = new FollowedJob(engine, job.start().get(), id, name, file, () -> {
             release.run();
-            staging.remove(STAGING + "/" + id);
+            staging.remove(file.getParent().getParent().getName() + "/" + id);
         });
         jobs.put(id, followed);
         followed.follow();
