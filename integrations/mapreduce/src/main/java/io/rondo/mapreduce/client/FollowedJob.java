@@ -11,6 +11,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
+import org.apache.hadoop.mapreduce.JobPriority;
+import org.apache.hadoop.mapreduce.JobStatus.State;
 
 /**
  * A job that this process has submitted. A thread waits for its changes, so Hadoop's clients, which poll, can do that
@@ -94,6 +96,16 @@ public final class FollowedJob {
 
     ReportedStatus reported() throws IOException {
         return new ReportedStatus(id, name, file.toString(), status());
+    }
+
+    /** Does not throw, since Hadoop would then delete the files of this job, which runs. Its next question will. */
+    org.apache.hadoop.mapreduce.JobStatus firstReported() {
+        try {
+            return reported();
+        } catch (IOException e) {
+            return new org.apache.hadoop.mapreduce.JobStatus(
+                    id, 0, 0, 0, 0, State.PREP, JobPriority.DEFAULT, "", name, file.toString(), rondoId);
+        }
     }
 
     public JobStatus awaitEnd() throws IOException {

@@ -98,7 +98,7 @@ final class RondoProtocol extends ReportingProtocol {
         Submission begun = submission;
         submission = null;
         StagedJob job = new StagedJob(new Path(directory), org.apache.hadoop.mapred.JobID.downgrade(id));
-        JobStatus status = begun.submit(job, credentials).reported();
+        JobStatus status = begun.submit(job, credentials).firstReported();
         JobControlAlarm.set();
         return status;
     }

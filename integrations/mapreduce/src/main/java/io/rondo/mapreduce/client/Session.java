@@ -1,8 +1,11 @@
 package io.rondo.mapreduce.client;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.TemporaryDirectory;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.jobmaster.client.JobClient;
 import java.io.IOException;
@@ -10,6 +13,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
@@ -17,6 +22,9 @@ import org.apache.hadoop.mapreduce.JobID;
 /** An engine, with the directory in which this process stages jobs for it and the jobs that it has submitted. Thread-safe. */
 public final class Session {
     private static final String STAGING = "staging";
+
+    /** The master removes what a client leaves, so a cluster that is gone is not waited for. */
+    private static final long CLEANING_MILLIS = 3_000;
 
     private final Engine engine;
 
@@ -27,6 +35,8 @@ public final class Session {
     private JobReports reports;
     private int areas;
     private boolean closed;
+    /** Whether a job may run although its submission has failed. */
+    private volatile boolean inDoubt;
 
     Session(Engine engine) {
         this.engine = engine;
@@ -79,7 +89,7 @@ public final class Session {
             throws IOException {
         requireOpen();
         TemporaryDirectory staging = directory;
-        FollowedJob followed = new FollowedJob(engine, job.start().get(), id, name, file, () -> {
+        FollowedJob followed = new FollowedJob(engine, accepted(job, id, file.getParent()), id, name, file, () -> {
             release.run();
             staging.remove(file.getParent().getParent().getName() + "/" + id);
         });
@@ -89,6 +99,26 @@ public final class Session {
             reports().submitted(id, name, followed.rondoId());
         }
         return followed;
+    }
+
+    /** Returns Rondo's id. Another thread calls, since after an interrupt nobody would know whether the job runs. */
+    private String accepted(Engine.PreparedJob job, JobID id, Path files) {
+        try {
+            return CompletableFuture.supplyAsync(job.start(), new DaemonThreads("hadoop-submission").atMost(1))
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RondoException failure && failure.kind() != ErrorKind.USER && !embedded()) {
+                inDoubt = true;
+                JobFileSystems.spareOnce(files.toUri().getPath());
+                throw new RondoException(
+                        failure.kind(),
+                        failure.code(),
+                        failure.getMessage() + " The master may have accepted " + id
+                                + " nevertheless. Look for it with bin/jobs list before you submit it again.",
+                        failure);
+            }
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
     }
 
     /** Empty for a job of another process. */
@@ -108,7 +138,22 @@ public final class Session {
 
     /** Jobs on a cluster go on, and their files stay until the master removes them. Embedded ones are killed. */
     void close() {
-        boolean needed = !stopSubmitting().isEmpty();
+        if (embedded()) {
+            cleanUp();
+            return;
+        }
+        // An interrupt does not end the store's retries.
+        Thread cleaning = new DaemonThreads("hadoop-cleaning").newThread(this::cleanUp);
+        cleaning.start();
+        try {
+            cleaning.join(CLEANING_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void cleanUp() {
+        boolean needed = !stopSubmitting().isEmpty() || inDoubt;
         try {
             if (engine.embedded()) { // its jobs end first, since they need their files to abort
                 engine.close();

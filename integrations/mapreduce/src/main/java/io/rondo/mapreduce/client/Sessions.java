@@ -35,9 +35,6 @@ public final class Sessions {
     /** Pig keeps a task's context in a static field, so tasks that share a JVM would count into one another's. */
     private static final String PIG = "org/apache/pig/tools/pigstats/PigStatusReporter.class";
 
-    /** The master removes what a client leaves, so a cluster that is gone is not waited for. */
-    private static final long CLEANING_SECONDS = 3;
-
     private static final Map<Key, Session> OPEN = new HashMap<>();
     private static volatile Launcher launcher;
 
@@ -134,12 +131,7 @@ public final class Sessions {
         if (engine.embedded()) {
             JobFileSystems.use(engine::storage);
         }
-        ShutdownHookManager.get()
-                .addShutdownHook(
-                        session::close,
-                        SHUTDOWN_PRIORITY,
-                        engine.embedded() ? ABORT_SECONDS : CLEANING_SECONDS,
-                        TimeUnit.SECONDS);
+        ShutdownHookManager.get().addShutdownHook(session::close, SHUTDOWN_PRIORITY, ABORT_SECONDS, TimeUnit.SECONDS);
         return session;
     }
 }
