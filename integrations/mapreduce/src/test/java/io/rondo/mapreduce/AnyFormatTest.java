@@ -12,8 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.hadoop.io.Text;
+import org.apache.hadoop.mapreduce.InputSplit;
+import org.apache.hadoop.mapreduce.RecordReader;
+import org.apache.hadoop.mapreduce.TaskAttemptContext;
+import org.apache.hadoop.mapreduce.lib.input.KeyValueLineRecordReader;
 import org.apache.hadoop.mapreduce.lib.input.KeyValueTextInputFormat;
 import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +85,39 @@ class AnyFormatTest {
         assertRefused("the third", () -> LocalJobRunner.run(failing, 1));
         assertEquals("[2, 1, 3]", kept.toString());
         assertEquals(List.of("a, b"), names(directory.toFile()));
+    }
+
+    public static final class Unreadable extends KeyValueTextInputFormat {
+        static final AtomicInteger OPEN = new AtomicInteger();
+
+        @Override
+        public RecordReader<Text, Text> createRecordReader(InputSplit unused, TaskAttemptContext task)
+                throws IOException {
+            return new KeyValueLineRecordReader(task.getConfiguration()) {
+                @Override
+                public void initialize(InputSplit split, TaskAttemptContext context) throws IOException {
+                    OPEN.incrementAndGet();
+                    throw new IOException("a bad header");
+                }
+
+                @Override
+                public synchronized void close() {
+                    OPEN.decrementAndGet();
+                }
+            };
+        }
+    }
+
+    @Test
+    void aReaderThatCannotBeginIsClosed() {
+        assertRefused(
+                "a bad header",
+                () -> LocalJobRunner.run(
+                        (plan, args) -> plan.read(
+                                        HadoopFormats.hadoopFile(in, Unreadable.class, Text.class, Text.class))
+                                .write(io.rondo.api.Text.table("out")),
+                        1));
+        assertEquals(0, Unreadable.OPEN.get());
     }
 
     @Test

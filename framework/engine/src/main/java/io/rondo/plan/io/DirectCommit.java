@@ -13,11 +13,14 @@ import java.util.Optional;
  * tasks, calls {@link #prepare} and {@link #publish}, and closes it in any case. No step is repeated.
  */
 public final class DirectCommit implements AutoCloseable {
+    /** As with a master, so that a sink can tell that its reservation is no repetition. */
+    private static final long FIRST_CALL = 1;
+
     private final List<Participant> participants;
     private final Map<Participant, String> prepared = new HashMap<>();
     private final Deque<Participant> toClean = new ArrayDeque<>();
     private boolean committed;
-    private long call;
+    private long call = FIRST_CALL;
 
     /** @param job as {@link io.rondo.api.io.Attempt#job} */
     public DirectCommit(JobPlan plan, String job) {
@@ -27,7 +30,7 @@ public final class DirectCommit implements AutoCloseable {
     public void reserve() {
         for (Participant participant : participants) {
             toClean.add(participant);
-            participant.reserve(++call);
+            participant.reserve(FIRST_CALL);
         }
     }
 

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * client has staged that job, so its {@link Notes} lie beside the output from the reservation to the cleaning.
  */
 public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
+    private static final long FIRST_CALL = 1;
+
     private final FormatSetup setup;
     private final boolean newApi;
     private final Class<K> keyType;
@@ -109,6 +111,11 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
         return new Notes(job, job.conf()).has(Notes.PLAN);
     }
 
+    /** Outlives the notes of a job whose reservation was repeated. Without them, a late call looks like the first. */
+    private static Path endMark(StagedJob job) {
+        return job.directory().suffix("-ended");
+    }
+
     @Override
     public Committer committer(String name, long call) {
         StagedJob job = staged(name);
@@ -119,11 +126,18 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
 
             @Override
             public void reserve() throws Exception {
+                Notes notes = new Notes(job, job.conf());
                 try {
-                    new OutputSteps(job, CommitPlan.of(job), name).reserve();
+                    CommitPlan plan = CommitPlan.of(job);
+                    if (new Directories(job.directory(), job.conf()).exists(endMark(job))) {
+                        throw new IllegalPlan("The job is over.");
+                    } else if (call > FIRST_CALL) {
+                        notes.add(Notes.REPEATED);
+                    }
+                    new OutputSteps(job, plan, name).reserve();
                 } catch (IllegalPlan e) {
                     // A late call has made the notes again, and no cleaning follows it.
-                    if (!new Notes(job, job.conf()).has(Notes.CHECKED)) {
+                    if (!notes.has(Notes.CHECKED)) {
                         clean(Optional.empty());
                     }
                     throw e;
@@ -149,7 +163,11 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
                 if (isReserved(job)) {
                     steps().clean(published);
                 }
-                new Directories(job.directory(), job.conf()).delete(job.directory());
+                Directories files = new Directories(job.directory(), job.conf());
+                if (new Notes(job, job.conf()).has(Notes.REPEATED)) {
+                    files.createFirst(endMark(job));
+                }
+                files.delete(job.directory());
             }
         };
     }

@@ -12,6 +12,8 @@ final class Notes {
     static final String PLAN = "plan";
     /** Holds the name that the job has in Rondo's commit. */
     static final String JOB = "job";
+    /** The reservation has been repeated, so an earlier call of it may still go on. */
+    static final String REPEATED = "repeated";
     /** The destination was free when the job had claimed it. */
     static final String CHECKED = "checked";
     /** {@code setupJob} has returned. Holds the {@link CommitterFields} that it has changed. */

@@ -154,7 +154,13 @@ public final class FormatSource<K, V> implements Source<K, V, FormatSource.Part>
         var context = new MapContextImpl<>(
                 conf, id, null, null, null, new TaskAttemptContextImpl.DummyReporter(), (InputSplit) split);
         var reader = ((InputFormat<?, ?>) format).createRecordReader((InputSplit) split, context);
-        reader.initialize((InputSplit) split, context);
+        try {
+            reader.initialize((InputSplit) split, context);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            try (reader) { // it may have opened a file, and the process outlives the attempt
+                throw e;
+            }
+        }
         return new OfNewApi(reader);
     }
 
