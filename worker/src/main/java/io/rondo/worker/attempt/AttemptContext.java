@@ -31,11 +31,19 @@ final class AttemptContext implements WorkerContext {
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
     private final Storages storages;
     private final Path directory;
+    private final long memoryShare;
     private String input = "";
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    AttemptContext(RunningAttempt attempt, JobCode code, AttemptOutputs outputs, Storages storages, Path directory) {
+    AttemptContext(
+            RunningAttempt attempt,
+            JobCode code,
+            AttemptOutputs outputs,
+            Storages storages,
+            Path directory,
+            long memoryShare) {
+        this.memoryShare = memoryShare;
         this.directory = directory;
         this.storages = storages;
         this.attempt = attempt;
@@ -128,6 +136,11 @@ final class AttemptContext implements WorkerContext {
     @Override
     public int attemptNumber() {
         return id.attempt();
+    }
+
+    @Override
+    public long memoryShare() {
+        return memoryShare;
     }
 
     @Override

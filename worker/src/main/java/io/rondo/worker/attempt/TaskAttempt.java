@@ -77,7 +77,13 @@ final class TaskAttempt implements TaskHost {
         this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
         this.outputs =
                 new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
-        this.context = new AttemptContext(attempt, code, outputs, services.storages(), scratch);
+        this.context = new AttemptContext(
+                attempt,
+                code,
+                outputs,
+                services.storages(),
+                scratch,
+                services.memory().equalShare());
         this.batches = new AttemptBatches(this, shuffles, code.tables());
     }
 

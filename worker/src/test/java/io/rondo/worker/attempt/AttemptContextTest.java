@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class AttemptContextTest {
     private final AttemptId id = new AttemptId("j1-1", StageKind.MAP.stage(), 3, 0);
     private final AttemptContext context =
-            new AttemptContext(new RunningAttempt(id, report -> {}), null, null, null, null);
+            new AttemptContext(new RunningAttempt(id, report -> {}), null, null, null, null, 0);
 
     @Test
     void theSameNameGivesTheSameCounter() {

@@ -21,6 +21,9 @@ public interface WorkerContext extends TaskContext {
     /** The attempt's number, from 0. */
     int attemptNumber();
 
+    /** The bytes of {@code rondo.worker-memory} for each slot. Another attempt of the task may have more or fewer. */
+    long memoryShare();
+
     /** The job's directory on this worker, which is removed with the job. */
     Path jobDirectory() throws IOException;
 

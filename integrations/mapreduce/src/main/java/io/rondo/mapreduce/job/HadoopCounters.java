@@ -9,6 +9,7 @@ import org.apache.hadoop.mapreduce.Counter;
 import org.apache.hadoop.mapreduce.CounterGroup;
 import org.apache.hadoop.mapreduce.Counters;
 import org.apache.hadoop.mapreduce.JobCounter;
+import org.apache.hadoop.mapreduce.TaskCounter;
 import org.apache.hadoop.mapreduce.counters.AbstractCounters;
 import org.apache.hadoop.mapreduce.counters.CounterGroupBase;
 import org.apache.hadoop.mapreduce.counters.CounterGroupFactory;
@@ -21,6 +22,11 @@ import org.apache.hadoop.mapreduce.util.ResourceBundles;
 public final class HadoopCounters {
     private static final char DISPLAY = '|';
     private static final Pattern ESCAPE = Pattern.compile("%(25|5C|72|7C)");
+
+    /** What the engine counts for Hadoop's tasks, which are over before their output is sorted. */
+    private static final Map<String, TaskCounter> OF_ENGINE = Map.of(
+            "rondo.map-output-bytes", TaskCounter.MAP_OUTPUT_MATERIALIZED_BYTES,
+            "rondo.reduce-input-bytes", TaskCounter.REDUCE_SHUFFLE_BYTES);
 
     private HadoopCounters() {}
 
@@ -43,12 +49,14 @@ public final class HadoopCounters {
         return named;
     }
 
-    /** The counters of a job or a task, without the engine's. */
+    /** The counters of a job or a task, with those of the engine that Hadoop has too. */
     public static Counters toHadoop(Map<String, Long> named) {
         Counters counters = new Counters();
         named.forEach((name, value) -> {
             if (CounterNames.isProgram(name)) {
                 find(counters, name).increment(value);
+            } else if (OF_ENGINE.containsKey(name)) {
+                counters.findCounter(OF_ENGINE.get(name)).increment(value);
             }
         });
         return counters;

@@ -8,6 +8,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
+import io.rondo.mapreduce.commit.FirstProposal;
 import io.rondo.mapreduce.commit.HadoopOutput;
 import io.rondo.mapreduce.job.JobNames;
 import io.rondo.mapreduce.job.StagedJob;
@@ -16,6 +17,7 @@ import io.rondo.mapreduce.task.HadoopTask;
 import io.rondo.plan.RawSteps;
 import io.rondo.plan.shuffle.RawKey;
 import io.rondo.plan.shuffle.RawPartition;
+import io.rondo.plan.task.WorkerContext;
 import org.apache.hadoop.mapred.JobConf;
 
 /**
@@ -51,12 +53,17 @@ public final class HadoopProgram implements Program {
 
     private static Dataset<Void, Void> reduced(StagedJob job, Dataset<Void, Integer> splits, int reducers) {
         HadoopShuffle shuffle = new HadoopShuffle();
-        Mapper<Void, Integer, RawKey, ByteView> map =
-                new WholeTask<>((index, task, out) -> HadoopTask.map(job, index, task, shuffle.collector(out)));
+        Mapper<Void, Integer, RawKey, ByteView> map = new WholeTask<>(
+                (index, task, out) -> HadoopTask.map(job, index, task, shuffle.collector(out, memory(job, task))));
         Mapper<Integer, RawPartition, Void, Void> reduce =
                 new WholeTask<>((partition, task, out) -> HadoopTask.reduce(job, task, shuffle.records(partition)));
         return RawSteps.shuffle(splits.map(map, RawKey.class, ByteView.class), shuffle.keys(), reducers)
                 .map(reduce, Void.class, Void.class);
+    }
+
+    /** Workers may differ, and a map that runs again must give the same bytes. So the job's first map decides. */
+    private static HadoopShuffle.MemoryShare memory(StagedJob job, TaskContext task) {
+        return () -> FirstProposal.of(job, "memory-share", ((WorkerContext) task).memoryShare());
     }
 
     private interface Work<I, K, V> {

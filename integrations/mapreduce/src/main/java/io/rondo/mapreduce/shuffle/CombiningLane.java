@@ -7,11 +7,16 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 /**
  * Passes all records through the combiner. It does so where Hadoop would: for each part that fills Hadoop's sort buffer,
  * and once more over the results if there are enough parts. So jobs that depend on how often it runs give the same
- * results and counters, unless the limits of memory here end a part earlier. None of this depends on the worker.
+ * results and counters, unless the limits of memory here end a part earlier. Those are the same for each attempt.
  */
 final class CombiningLane<K, V> implements Lane<K, V> {
-    private static final int PART_MEMORY = 60 << 20;
-    private static final int RESULTS_MEMORY = 30 << 20;
+    /** Just below powers of two, since a table grows by doubling. The results get half as much as a part. */
+    private static final long MAX_PART_MEMORY = 60 << 20;
+
+    private static final long MIN_PART_MEMORY = MAX_PART_MEMORY / 16;
+    /** While they grow, both tables take about twice the limit of a part, and so 40% of the task's share at most. */
+    private static final int SHARE_DIVISOR = 5;
+
     /** Bytes that Hadoop's sort buffer takes for each record besides key and value. */
     private static final int RECORD_OVERHEAD = 16;
 
@@ -24,6 +29,7 @@ final class CombiningLane<K, V> implements Lane<K, V> {
     private final KeyTable<K, V> part;
     private final KeyTable<K, V> results;
     private final DirectLane<K, V> direct;
+    private final long partMemory;
     private final long partBytes;
     private final int minParts;
     private long records;
@@ -34,7 +40,9 @@ final class CombiningLane<K, V> implements Lane<K, V> {
     /** Kept, since the mapper may catch it and go on while a part is half combined. */
     private Throwable failure;
 
-    CombiningLane(JobConf job, KeyForm form, JobCombiner<K, V> combiner, Sender sender) throws IOException {
+    /** @param share the bytes of a worker's memory for one task */
+    CombiningLane(JobConf job, KeyForm form, JobCombiner<K, V> combiner, Sender sender, long share) throws IOException {
+        this.partMemory = partMemory(share);
         this.combiner = combiner;
         this.sender = sender;
         this.encoder = new RecordEncoder<>(job, form);
@@ -48,9 +56,17 @@ final class CombiningLane<K, V> implements Lane<K, V> {
         this.minParts = Math.max(2, job.getInt(MRJobConfig.MAP_COMBINE_MIN_SPILLS, DEFAULT_MIN_PARTS));
     }
 
+    private static long partMemory(long share) {
+        long bytes = MAX_PART_MEMORY;
+        while (bytes > MIN_PART_MEMORY && bytes > share / SHARE_DIVISOR) {
+            bytes /= 2;
+        }
+        return bytes;
+    }
+
     @Override
     public void add(K key, V value, int partition) throws IOException, InterruptedException {
-        if (bufferedBytes() - partStart + RECORD_OVERHEAD >= partBytes || part.memory() >= PART_MEMORY) {
+        if (bufferedBytes() - partStart + RECORD_OVERHEAD >= partBytes || part.memory() >= partMemory) {
             endPart(this::keep);
         }
         part.add(key, value, partition);
@@ -85,7 +101,7 @@ final class CombiningLane<K, V> implements Lane<K, V> {
             return;
         }
         results.add(key, value, partition);
-        if (results.memory() >= RESULTS_MEMORY) {
+        if (results.memory() >= partMemory / 2) {
             results.drainTo(sender);
             resultsOverflowed = true;
         }

@@ -6,6 +6,7 @@ import io.rondo.plan.codec.EncodedOrder;
 import io.rondo.plan.shuffle.RawKey;
 import io.rondo.plan.shuffle.RawKeys;
 import io.rondo.plan.shuffle.RawPartition;
+import java.io.IOException;
 import java.util.Optional;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapred.JobConfigurable;
@@ -19,13 +20,18 @@ import org.apache.hadoop.mapred.RawKeyValueIterator;
 public final class HadoopShuffle {
     private Optional<EncodedOrder> order = Optional.empty();
 
+    /** The memory of one task. It decides which records a combiner gets together, so all attempts must give the same. */
+    public interface MemoryShare {
+        long bytes() throws IOException;
+    }
+
     public RawKeys keys() {
         return new RawKeys(() -> order);
     }
 
     /** For the task's thread. */
-    public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out) {
-        return new MapCollector<>(this::configure, new Sender(out, () -> order));
+    public <K, V> MapOutputCollector<K, V> collector(Emitter<RawKey, ByteView> out, MemoryShare memory) {
+        return new MapCollector<>(this::configure, new Sender(out, () -> order), memory);
     }
 
     /** The result is a {@link JobConfigurable}, which needs the task's configuration before it is read. */

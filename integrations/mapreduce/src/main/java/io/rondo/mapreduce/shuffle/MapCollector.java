@@ -15,6 +15,7 @@ import org.apache.hadoop.mapreduce.TaskCounter;
 final class MapCollector<K, V> implements MapOutputCollector<K, V> {
     private final Function<JobConf, KeyForm> forms;
     private final Sender sender;
+    private final HadoopShuffle.MemoryShare memory;
     private final Thread thread = Thread.currentThread();
     private Class<?> keyClass;
     private Class<?> valueClass;
@@ -27,7 +28,8 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
     private long otherRecords;
 
     /** @param forms finds the form of the keys from the task's configuration */
-    MapCollector(Function<JobConf, KeyForm> forms, Sender sender) {
+    MapCollector(Function<JobConf, KeyForm> forms, Sender sender, HadoopShuffle.MemoryShare memory) {
+        this.memory = memory;
         this.forms = forms;
         this.sender = sender;
     }
@@ -43,14 +45,15 @@ final class MapCollector<K, V> implements MapOutputCollector<K, V> {
         outputRecords = reporter.getCounter(TaskCounter.MAP_OUTPUT_RECORDS);
         outputBytes = reporter.getCounter(TaskCounter.MAP_OUTPUT_BYTES);
         JobCombiner<K, V> combiner = JobCombiner.isConfigured(job) ? new JobCombiner<>(task, form) : null;
-        own = lane(job, form, combiner);
-        others = lane(job, form, combiner);
+        long share = combiner == null ? 0 : memory.bytes();
+        own = lane(job, form, combiner, share);
+        others = lane(job, form, combiner, share);
     }
 
-    private Lane<K, V> lane(JobConf job, KeyForm form, JobCombiner<K, V> combiner) throws IOException {
+    private Lane<K, V> lane(JobConf job, KeyForm form, JobCombiner<K, V> combiner, long share) throws IOException {
         return combiner == null
                 ? new DirectLane<>(new RecordEncoder<>(job, form), sender)
-                : new CombiningLane<>(job, form, combiner, sender);
+                : new CombiningLane<>(job, form, combiner, sender, share);
     }
 
     @Override

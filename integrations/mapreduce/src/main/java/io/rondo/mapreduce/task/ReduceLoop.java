@@ -54,6 +54,7 @@ final class ReduceLoop {
     }
 
     void run() throws Exception {
+        reporter.getCounter(TaskCounter.SHUFFLED_MAPS).increment(conf.getNumMapTasks());
         attempt.context.positionBy(() -> key == null ? "" : "the group of key " + Steps.shown(key));
         if (attempt.usesNewApi()) {
             runNew();

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.examples.WordCount;
@@ -34,7 +36,9 @@ import org.apache.hadoop.mapred.Reporter;
 import org.apache.hadoop.mapred.lib.LongSumReducer;
 import org.apache.hadoop.mapred.lib.MultithreadedMapRunner;
 import org.apache.hadoop.mapred.lib.TokenCountMapper;
+import org.apache.hadoop.mapreduce.InputSplit;
 import org.apache.hadoop.mapreduce.Job;
+import org.apache.hadoop.mapreduce.JobContext;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.Mapper;
 import org.apache.hadoop.mapreduce.MarkableIterator;
@@ -42,7 +46,9 @@ import org.apache.hadoop.mapreduce.Partitioner;
 import org.apache.hadoop.mapreduce.Reducer;
 import org.apache.hadoop.mapreduce.TaskCounter;
 import org.apache.hadoop.mapreduce.lib.input.FileInputFormat;
+import org.apache.hadoop.mapreduce.lib.input.TextInputFormat;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+import org.apache.hadoop.mapreduce.lib.output.NullOutputFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +79,51 @@ class ShuffleTest {
                 TaskCounter.REDUCE_INPUT_RECORDS);
         assertTrue(
                 counter(result, TaskCounter.COMBINE_INPUT_RECORDS) > counter(result, TaskCounter.MAP_OUTPUT_RECORDS));
+    }
+
+    /** The tables need 8 MB for these words. Where they have less, a word is combined in each of several parts. */
+    @Test
+    void theCombinersTablesFollowTheMemoryOfTheJobsFirstMap() throws Exception {
+        String words = IntStream.range(0, 100_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+        Files.write(input().resolve("a"), List.of(words + " 0"));
+        assertEquals(100_000, recordsLeftByCombiner(350 << 20));
+        assertEquals(100_001, recordsLeftByCombiner(16 << 20));
+    }
+
+    private long recordsLeftByCombiner(long share) throws Exception {
+        Result result = SameAsHadoop.run("rondo", directory, driver(job -> {
+            job.getConfiguration().setInt(MRJobConfig.IO_SORT_MB, 100);
+            job.getConfiguration().setInt(MRJobConfig.MAP_COMBINE_MIN_SPILLS, 100);
+            job.getConfiguration().setLong(AfterAnotherMap.SHARE, share);
+            job.setInputFormatClass(AfterAnotherMap.class);
+            job.setCombinerClass(WordCount.IntSumReducer.class);
+            job.setOutputFormatClass(NullOutputFormat.class);
+        }));
+        return counter(result, TaskCounter.REDUCE_INPUT_RECORDS);
+    }
+
+    /** Stands for an earlier map on a worker with another share of memory. */
+    static final class AfterAnotherMap extends TextInputFormat {
+        static final String SHARE = "test.share";
+
+        @Override
+        public List<InputSplit> getSplits(JobContext job) throws IOException {
+            Configuration conf = job.getConfiguration();
+            org.apache.hadoop.fs.Path chosen = new org.apache.hadoop.fs.Path(
+                    conf.get(MRJobConfig.MAPREDUCE_JOB_DIR), "memory-share/" + conf.get(SHARE));
+            chosen.getFileSystem(conf).mkdirs(chosen);
+            return super.getSplits(job);
+        }
+    }
+
+    @Test
+    void theShuffleIsCounted() throws Exception {
+        words("a", 100, 10);
+        words("b", 100, 10);
+        Result result = same(job -> job.setNumReduceTasks(3), TaskCounter.SHUFFLED_MAPS);
+        long sent = counter(result, TaskCounter.MAP_OUTPUT_MATERIALIZED_BYTES);
+        assertTrue(sent > 0);
+        assertEquals(sent, counter(result, TaskCounter.REDUCE_SHUFFLE_BYTES));
     }
 
     @Test
