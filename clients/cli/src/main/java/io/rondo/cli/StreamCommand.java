@@ -89,8 +89,10 @@ public final class StreamCommand extends Command {
                 FetchedFiles fetched = new FetchedFiles()) {
             interruption.cleansUp(fetched::close);
             List<Path> files = fetched.of(line, "files");
-            try (Engine engine = onCluster ? ClusterEngine.connect(settings) : EmbeddedEngine.start(settings);
+            // A connection to a cluster stays open: the launcher removes its staging directory when the process ends.
+            try (Engine embedded = onCluster ? null : EmbeddedEngine.start(settings);
                     MainLauncher.Main main = loadMain()) {
+                Engine engine = onCluster ? ClusterEngine.connect(settings) : embedded;
                 interruption.connected(engine, engine::close);
                 ReportingEngine reporting = new ReportingEngine(engine, interruption, json || line.hasOption("quiet"));
                 Supplier<Runnable> takeOver = () -> {
