@@ -57,6 +57,10 @@ class HadoopExamplesTest {
             "pentomino @solutions -depth 1 -width 3 -height 30",
             "distcp -m 1 @text @copy");
 
+    /** These look for their output in the default file system, whatever its scheme. On a cluster that is the store. */
+    private static final List<String> IN_DEFAULT_FILE_SYSTEM =
+            List.of("wordmean", "wordmedian", "wordstandarddeviation", "distbbp");
+
     /** Results, the counters of records that do not depend on a combiner, and the programs' own counters. */
     private static final Pattern COMPARED = Pattern.compile(
             "(Estimated value|The (mean|median|standard deviation) is).*"
@@ -138,6 +142,9 @@ class HadoopExamplesTest {
                 System.getProperty("java.class.path")));
         command.addAll(way.command());
         List<String> words = List.of(program.replaceFirst("^\\?", "").split(" "));
+        if (way.command().contains("--cluster") && IN_DEFAULT_FILE_SYSTEM.contains(words.get(0))) {
+            command.add("-Dfs.defaultFS=file:///");
+        }
         String main = words.get(0).equals("distcp") ? "org.apache.hadoop.tools.DistCp" : words.get(0);
         command.add(jarOf(main.contains(".") ? main : "org.apache.hadoop.examples.ExampleDriver"));
         command.add(main);
