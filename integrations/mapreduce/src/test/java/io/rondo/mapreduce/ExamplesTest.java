@@ -129,7 +129,7 @@ class ExamplesTest {
         List<String> digits = new ArrayList<>();
         for (String framework : List.of("local", "rondo")) { // its text file tells the time
             Path output = made(framework, new BaileyBorweinPlouffe(), "1", "40", "2");
-            digits.add(new String(Files.readAllBytes(output.resolve("out/pi_1_40.hex")), StandardCharsets.ISO_8859_1));
+            digits.add(new String(Files.readAllBytes(output.resolve("pi_1_40.hex")), StandardCharsets.ISO_8859_1));
         }
         assertEquals(digits.get(0), digits.get(1));
     }
