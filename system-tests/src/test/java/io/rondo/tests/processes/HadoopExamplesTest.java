@@ -59,7 +59,7 @@ class HadoopExamplesTest {
 
     /** These look for their output in the default file system, whatever its scheme. On a cluster that is the store. */
     private static final List<String> IN_DEFAULT_FILE_SYSTEM =
-            List.of("wordmean", "wordmedian", "wordstandarddeviation", "distbbp");
+            List.of("wordmean", "wordmedian", "wordstandarddeviation", "bbp", "distbbp", "pentomino");
 
     /** Results, the counters of records that do not depend on a combiner, and the programs' own counters. */
     private static final Pattern COMPARED = Pattern.compile(

@@ -24,6 +24,7 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 /** Puts what the command line says into every {@code Configuration} that the program makes, after the site's files. */
 final class ClientDefaults {
     private static final String RESOURCE = "rondo-submit.xml";
+    private static final String STREAMING_JAR = "stream.shipped.hadoopstreaming";
 
     private ClientDefaults() {}
 
@@ -45,6 +46,7 @@ final class ClientDefaults {
         Configuration given = new Configuration(false);
         given.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         LocalFiles.choose(site, given);
+        nameStreamingJar(site, given);
         launch.settings().given().forEach(given::set);
         if (launch.settings().has(SettingKey.QUEUE)) { // or the site's queue would win over --queue
             given.set(MRJobConfig.QUEUE_NAME, launch.settings().text(SettingKey.QUEUE));
@@ -78,6 +80,16 @@ final class ClientDefaults {
         }
         List.of("hdfs-default.xml", "hdfs-rbf-default.xml", "hdfs-site.xml", "hdfs-rbf-site.xml")
                 .forEach(Configuration::addDefaultResource);
+    }
+
+    /** Streaming would take the path of its jar from a URL, and keep the escapes of spaces in it. */
+    private static void nameStreamingJar(Configuration site, Configuration given) {
+        if (site.get(STREAMING_JAR) == null) {
+            Integrations.installed().jars().stream()
+                    .filter(jar -> jar.getFileName().toString().contains("hadoop-streaming"))
+                    .findFirst()
+                    .ifPresent(jar -> given.set(STREAMING_JAR, jar.toString()));
+        }
     }
 
     private static boolean namesFileSystem(Configuration site) {
