@@ -53,7 +53,7 @@ class HadoopExamplesTest {
             "join -r 2 -outKey " + TEXT + " @sorted @sorted @joined",
             "pi 3 1000",
             "?bbp 1 40 2 @digits",
-            "?distbbp 8 1 1 m 2 @remote @local",
+            "?distbbp -Dpi.job.separation.seconds=0 1000 2 1 m 2 @remote @local",
             "pentomino @solutions -depth 1 -width 3 -height 30",
             "distcp -m 1 @text @copy");
 
