@@ -145,9 +145,10 @@ class HadoopExamplesTest {
         if (way.command().contains("--cluster") && IN_DEFAULT_FILE_SYSTEM.contains(words.get(0))) {
             command.add("-Dfs.defaultFS=file:///");
         }
-        String main = words.get(0).equals("distcp") ? "org.apache.hadoop.tools.DistCp" : words.get(0);
-        command.add(jarOf(main.contains(".") ? main : "org.apache.hadoop.examples.ExampleDriver"));
-        command.add(main);
+        command.addAll(
+                words.get(0).equals("distcp") // each jar names its main class
+                        ? List.of(jarOf("org.apache.hadoop.tools.DistCp"))
+                        : List.of(jarOf("org.apache.hadoop.examples.ExampleDriver"), words.get(0)));
         List<String> places =
                 words.stream().filter(word -> word.startsWith("@")).toList();
         Path output = null;
