@@ -18,6 +18,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.WholeFiles;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -218,7 +219,8 @@ final class BucketJobs {
                 return Clock.SYSTEM.nanos();
             }
         };
-        return new Recovery(new RunSites(uri -> S3, SETTINGS, clock), recovered -> {}).at(output, programs);
+        RunSites sites = new RunSites(uri -> uri.startsWith("file:") ? new LocalStorage() : S3, SETTINGS, clock);
+        return new Recovery(sites, recovered -> {}).at(output, programs);
     }
 
     static List<FileSlice> plan(BucketStorage storage, String path) throws IOException {
