@@ -51,6 +51,7 @@ class HadoopPathsTest {
 
     @BeforeAll
     static void start() throws IOException {
+        FileSystem.closeAll(); // tests of bin/fs leave its file systems in the cache, for buckets of the same names
         server = CLOSER.add(new ObjectServer(ObjectServer.Kind.MINIO));
         CLOSER.add(server.useInThisJvm());
     }
