@@ -210,4 +210,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- A Hadoop job leaves its store and file systems in static fields, where later tests of commands would find them. -->
+    <profile>
+      <id>processes</id>
+      <properties>
+        <reuseForks>false</reuseForks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
