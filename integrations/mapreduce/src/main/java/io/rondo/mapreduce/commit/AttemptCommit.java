@@ -20,6 +20,7 @@ public final class AttemptCommit {
     private final Runnable progress;
     private CommitPlan plan;
     private Notes notes;
+    private String ended;
     /** Null unless the job is hidden. */
     private Place.HiddenAttempt files;
     /** Null until the attempt has finished. */
@@ -47,6 +48,7 @@ public final class AttemptCommit {
     /** @param name as {@link Attempt#job} */
     void bind(CommitPlan chosen, String name) throws IOException {
         plan = chosen;
+        ended = Notes.ended(name);
         notes = new Notes(job, conf);
         conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, 0);
         if (!plan.isolatesAttempts()) {
@@ -66,7 +68,7 @@ public final class AttemptCommit {
     /** Throws if the attempt was taken for dead, and must not call {@code commitTask}. */
     public void beforeCommitTask() throws IOException {
         if (!plan.isolatesAttempts()
-                && (notes.has(replaced(id.getId())) || notes.has(Notes.COMMITTING) || notes.has(Notes.ENDED))) {
+                && (notes.has(replaced(id.getId())) || notes.has(Notes.COMMITTING) || notes.has(ended))) {
             throw new IOException(id + " may not commit: it has been replaced, or its job is over.");
         }
         if (files != null) {

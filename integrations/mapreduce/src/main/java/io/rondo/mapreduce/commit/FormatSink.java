@@ -12,7 +12,6 @@ import io.rondo.mapreduce.writable.PlainType;
 import io.rondo.plan.io.PathConnector;
 import io.rondo.plan.storage.HiddenNames;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,12 +24,9 @@ import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
 import org.slf4j.LoggerFactory;
 
 /**
- * An output format of either API as a sink of a Rondo program. It is committed as the output of a Hadoop job is. No
- * client has staged that job, so its {@link Notes} lie beside the output from the reservation to the cleaning.
+ * An output format of either API as a sink of a Rondo program. It is committed as the output of a Hadoop job is.
  */
 public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
-    private static final long FIRST_CALL = 1;
-
     private final FormatSetup setup;
     private final boolean newApi;
     private final Class<K> keyType;
@@ -73,7 +69,7 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
         conf.setUseNewReducer(newApi);
         conf.setOutputKeyClass(stored(keyType));
         conf.setOutputValueClass(stored(valueType));
-        UUID brief = UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8));
+        UUID brief = Place.brief(job);
         return new StagedJob(
                 Directories.child(
                         destination.getParent(), HiddenNames.beside(destination.getName()) + brief + "-notes"),
@@ -107,68 +103,8 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
         }
     }
 
-    private static boolean isReserved(StagedJob job) throws IOException {
-        return new Notes(job, job.conf()).has(Notes.PLAN);
-    }
-
-    /** Outlives the notes of a job whose reservation was repeated. Without them, a late call looks like the first. */
-    private static Path endMark(StagedJob job) {
-        return job.directory().suffix("-ended");
-    }
-
     @Override
-    public Committer committer(String name, long call) {
-        StagedJob job = staged(name);
-        return new Committer() {
-            private Committer steps() throws IOException {
-                return new OutputSteps(job, CommitPlan.read(job), name);
-            }
-
-            @Override
-            public void reserve() throws Exception {
-                Notes notes = new Notes(job, job.conf());
-                try {
-                    CommitPlan plan = CommitPlan.of(job);
-                    if (new Directories(job.directory(), job.conf()).exists(endMark(job))) {
-                        throw new IllegalPlan("The job is over.");
-                    } else if (call > FIRST_CALL) {
-                        notes.add(Notes.REPEATED);
-                    }
-                    new OutputSteps(job, plan, name).reserve();
-                } catch (IllegalPlan e) {
-                    // A late call has made the notes again, and no cleaning follows it.
-                    if (!notes.has(Notes.CHECKED)) {
-                        clean(Optional.empty());
-                    }
-                    throw e;
-                }
-            }
-
-            @Override
-            public String prepare(List<String> written) throws Exception {
-                return steps().prepare(written);
-            }
-
-            @Override
-            public void publish(String prepared) throws Exception {
-                Path destination = setup.hadoopPath();
-                if (isReserved(job)
-                        || (!prepared.isEmpty() && !new Directories(destination, job.conf()).exists(destination))) {
-                    steps().publish(prepared);
-                }
-            }
-
-            @Override
-            public void clean(Optional<String> published) throws Exception {
-                if (isReserved(job)) {
-                    steps().clean(published);
-                }
-                Directories files = new Directories(job.directory(), job.conf());
-                if (new Notes(job, job.conf()).has(Notes.REPEATED)) {
-                    files.createFirst(endMark(job));
-                }
-                files.delete(job.directory());
-            }
-        };
+    public Committer committer(String name, long call) throws IOException {
+        return new FormatSteps(staged(name), setup.hadoopPath(), name, call);
     }
 }

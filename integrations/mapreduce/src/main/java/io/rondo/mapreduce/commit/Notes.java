@@ -14,6 +14,8 @@ final class Notes {
     static final String JOB = "job";
     /** The reservation has been repeated, so an earlier call of it may still go on. */
     static final String REPEATED = "repeated";
+    /** A call of the reservation has ended, well or not. */
+    static final String RETURNED = "returned";
     /** The destination was free when the job had claimed it. */
     static final String CHECKED = "checked";
     /** {@code setupJob} has returned. Holds the {@link CommitterFields} that it has changed. */
@@ -26,8 +28,6 @@ final class Notes {
     static final String COMMITTED = "committed";
     /** {@code abortJob} has returned. */
     static final String ABORTED = "aborted";
-    /** Cleaning has begun, so any other step is late. */
-    static final String ENDED = "ended";
 
     private final Directories files;
     private final Path directory;
@@ -35,6 +35,11 @@ final class Notes {
     Notes(StagedJob job, Configuration conf) throws IOException {
         files = new Directories(job.directory(), conf);
         directory = new Path(job.directory(), "commit");
+    }
+
+    /** Cleaning has begun, so any other step is late. It names the job, since a recovery cleans dead ones here too. */
+    static String ended(String job) {
+        return "ended-" + Place.brief(job);
     }
 
     /** Called once, on the client. */

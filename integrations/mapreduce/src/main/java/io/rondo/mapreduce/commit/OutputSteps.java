@@ -100,7 +100,7 @@ final class OutputSteps implements Committer {
 
     /** The client removes the staged job at its end. */
     private boolean hasEnded() throws IOException {
-        return notes.has(Notes.ENDED) || !notes.has(Notes.PLAN);
+        return notes.has(Notes.ended(job)) || !notes.has(Notes.PLAN);
     }
 
     private void requireUnended() throws IOException {
@@ -148,8 +148,10 @@ final class OutputSteps implements Committer {
 
     @Override
     public void clean(Optional<String> published) throws IOException {
+        if (notes.has(Notes.PLAN)) {
+            notes.add(Notes.ended(job));
+        }
         if (isOwnJob()) {
-            notes.add(Notes.ENDED);
             if (published.isEmpty() && callsCommitter()) {
                 abort();
             }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
@@ -56,6 +57,11 @@ interface Place {
 
         /** Removes what the job's cleaning cannot find, or has missed. */
         void close() throws IOException;
+    }
+
+    /** Stands for a job in the names of files, which have at most 255 bytes. */
+    static UUID brief(String job) {
+        return UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The text of a claim, as other jobs of Rondo write and read it. */

@@ -4,11 +4,9 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.plan.storage.HiddenNames;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
@@ -56,8 +54,7 @@ final class SiblingDirectory implements Place {
         this.destination = destination;
         this.job = job;
         this.reserved = sibling(HiddenNames.RESERVED);
-        String brief =
-                UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8)).toString(); // names have 255 bytes
+        String brief = Place.brief(job).toString();
         this.claim = sibling("claim-" + brief);
         this.work = sibling(brief + "-work");
         this.temporary = new Path(work, FileOutputCommitter.PENDING_DIR_NAME);

@@ -1,14 +1,17 @@
 package io.rondo.mapreduce.commit;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.IllegalPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobContext;
@@ -18,6 +21,7 @@ import org.apache.hadoop.mapreduce.TaskAttemptContext;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputCommitter;
 import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -87,6 +91,31 @@ class CommitMatrixTest {
     @EnumSource(names = {"ALGORITHM_1", "OWN_COMMIT_JOB", "ABORTED"})
     void soItIsWithOtherCommittersAndEnds(Kind kind) throws Exception {
         strikeEverywhere(kind);
+    }
+
+    @Test
+    void aJobThatIsAbortedWhileItsOnlyReservationStallsLeavesNothing() throws Exception {
+        for (int point = 0; ; point++) {
+            java.nio.file.Path parent = Files.createTempDirectory(directory, "trial");
+            StruckJob job = new StruckJob(directory, StruckFileSystem.of(parent.resolve("out")), conf -> {});
+            AtomicInteger untilAbort = new AtomicInteger(point);
+            StruckFileSystem.BEFORE_CHANGE.set(() -> {
+                if (untilAbort.getAndDecrement() == 0) {
+                    assertDoesNotThrow(() -> job.step().clean(Optional.empty()));
+                }
+            });
+            try {
+                job.step().reserve();
+            } catch (IOException | IllegalPlan late) {
+                assertTrue(untilAbort.get() < 0, late::toString);
+            } finally {
+                StruckFileSystem.BEFORE_CHANGE.remove();
+            }
+            if (untilAbort.get() >= 0) {
+                return;
+            }
+            assertEquals(List.of(), StruckJob.names(parent), "stalled at change " + point);
+        }
     }
 
     private void strikeEverywhere(Kind kind) throws Exception {

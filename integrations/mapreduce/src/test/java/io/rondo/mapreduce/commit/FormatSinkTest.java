@@ -43,6 +43,30 @@ class FormatSinkTest {
     }
 
     @Test
+    void norDoesTheOnlyOneIfItBeginsAfterTheCleaning() throws Exception {
+        Sink<Long, Void> sink = sink("new/out");
+        Committer late = sink.committer("aborted", 1);
+        sink.committer("aborted", 2).clean(Optional.empty());
+        List<String> left = StruckJob.names(directory.resolve("new"));
+
+        assertThrows(IllegalPlan.class, late::reserve);
+
+        assertEquals(left, StruckJob.names(directory.resolve("new")));
+        sink.committer("next", 1).reserve();
+    }
+
+    @Test
+    void refusedAndAbortedJobsLeaveNothing() throws Exception {
+        Sink<Long, Void> sink = sink("out");
+        sink.committer("aborted", 1).reserve();
+        assertThrows(IllegalPlan.class, sink.committer("refused", 1)::reserve);
+        sink.committer("refused", 2).clean(Optional.empty());
+        sink.committer("aborted", 2).clean(Optional.empty());
+
+        assertEquals(List.of(), StruckJob.names(directory));
+    }
+
+    @Test
     void withoutARepeatedStepOnlyTheOutputsAreLeft() throws Exception {
         LocalJobRunner.run(
                 (plan, args) -> {
