@@ -6,26 +6,28 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import org.apache.hadoop.conf.Configuration;
 
 /**
  * Lets Hadoop's code reach {@code rondo:}, {@code s3:} and {@code s3a:} through the storages of the job that it works for,
  * and so with that job's rights. Hadoop shares file systems within a JVM, and jobs make threads and configurations of their
- * own, so the storages are remembered for the whole process. A task process serves one user, and any other one engine.
+ * own, so a thread without a job borrows from one that has a job. A task process serves one user, and any other one engine.
  */
 public final class JobFileSystems {
     private static final List<String> BUCKET_SCHEMES = List.of("s3", "s3a");
 
-    private static final Map<String, Function<String, Storage>> BY_ADDRESS = new ConcurrentHashMap<>();
+    /** The latest comes first. */
+    private static final Deque<Lent> LENT = new ConcurrentLinkedDeque<>();
 
-    /** Null until a job has used this process. */
-    private static volatile Function<String, Storage> latest;
+    /** @param addresses by which paths name the store of these storages */
+    private record Lent(Function<String, Storage> storages, List<String> addresses) {}
 
     private static final Set<String> SPARED = ConcurrentHashMap.newKeySet();
 
@@ -52,21 +54,21 @@ public final class JobFileSystems {
 
     /** For the client of an embedded engine: {@code rondo:/data} is in the store of these storages from now on. */
     public static void use(Function<String, Storage> storages) {
-        latest = storages;
+        LENT.addFirst(new Lent(storages, List.of()));
         addBuckets();
     }
 
     /**
-     * Uses the storages of the job that this thread works for, if it does.
+     * Uses the storages of the job that this thread works for, for as long as it does.
      *
      * @param addresses by which paths name that job's own store, separated by commas; may be null
      */
     public static void useThoseOfThread(String addresses) {
         JobStorages.find().ifPresent(storages -> {
-            use(storages);
-            if (addresses != null) {
-                ClusterAddresses.addresses(addresses).forEach(address -> BY_ADDRESS.put(address, storages));
-            }
+            Lent lent = new Lent(storages, addresses == null ? List.of() : ClusterAddresses.addresses(addresses));
+            LENT.addFirst(lent);
+            JobStorages.atEnd(() -> LENT.remove(lent));
+            addBuckets();
         });
     }
 
@@ -91,14 +93,21 @@ public final class JobFileSystems {
      * @param authority of a URI; may be null
      */
     static Optional<FileStore> store(String authority) {
-        return Optional.ofNullable(authority == null ? latest : BY_ADDRESS.get(authority))
-                .map(storages -> ((RondoStorage) storages.apply("rondo:/")).store());
+        return lent(authority).map(storages -> ((RondoStorage) storages.apply("rondo:/")).store());
+    }
+
+    private static Optional<Function<String, Storage>> lent(String authority) {
+        List<Function<String, Storage>> all = LENT.stream()
+                .filter(lent -> authority == null || lent.addresses.contains(authority))
+                .map(Lent::storages)
+                .toList();
+        return JobStorages.find().filter(all::contains).or(all.stream()::findFirst);
     }
 
     /** The storage of a bucket. Unless a worker grants the access, settings such as {@code fs.s3a.endpoint} count. */
     public static BucketStorage bucket(String uri, Configuration conf) {
         Storage storage = JobStorages.find()
-                .or(() -> Optional.ofNullable(latest))
+                .or(() -> lent(null))
                 .orElseGet(() -> Storages.withoutStore()::of)
                 .apply(uri);
         return ((BucketStorage) storage).withS3aSettings(conf::get);

@@ -62,8 +62,8 @@ public class RondoFileSystem extends ManagedFileSystem {
     private Path home;
     private Path workingDirectory;
     private Settings settings;
-    /** Null if this is the store of a {@linkplain JobFileSystems job}. */
-    private SharedConnection.Share share;
+    /** Null while this is the store of a {@linkplain JobFileSystems job}. */
+    private volatile SharedConnection.Share share;
 
     private volatile boolean closed;
 
@@ -105,9 +105,16 @@ public class RondoFileSystem extends ManagedFileSystem {
         if (closed) {
             throw new IOException("Filesystem closed"); // HDFS's words, which programs look for
         }
-        return share != null
-                ? share.store()
-                : JobFileSystems.store(uri.getAuthority()).orElseThrow();
+        return share != null ? share.store() : storeOfJob();
+    }
+
+    /** Hadoop's cache keeps this object beyond the job, and it then needs a connection of its own. */
+    private synchronized FileStore storeOfJob() throws IOException {
+        Optional<FileStore> lent = JobFileSystems.store(uri.getAuthority());
+        if (lent.isEmpty() && share == null) {
+            connect(uri, getConf());
+        }
+        return lent.isPresent() ? lent.get() : share.store();
     }
 
     @Override

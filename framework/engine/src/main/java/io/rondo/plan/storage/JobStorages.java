@@ -1,5 +1,7 @@
 package io.rondo.plan.storage;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -8,7 +10,9 @@ import java.util.function.Function;
  * sources, sinks and committers, so that one whose data lies in files reaches them as the job's other inputs do.
  */
 public final class JobStorages {
-    private static final ThreadLocal<Function<String, Storage>> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<Work> CURRENT = new ThreadLocal<>();
+
+    private record Work(Function<String, Storage> storages, List<Runnable> atEnd) {}
 
     private JobStorages() {}
 
@@ -20,22 +24,28 @@ public final class JobStorages {
 
     /** @param storages finds the storage of a URI */
     public static Use use(Function<String, Storage> storages) {
-        Function<String, Storage> before = CURRENT.get();
-        CURRENT.set(storages);
-        return before == null ? CURRENT::remove : () -> CURRENT.set(before);
+        Work before = CURRENT.get();
+        Work work = new Work(storages, new ArrayList<>());
+        CURRENT.set(work);
+        return () -> {
+            CURRENT.set(before);
+            work.atEnd.forEach(Runnable::run);
+        };
+    }
+
+    /** Runs an action when this thread, which must work for a job, stops doing so. */
+    public static void atEnd(Runnable action) {
+        CURRENT.get().atEnd.add(action);
     }
 
     /** Like {@link #current}; empty if this thread works for no job. */
     public static Optional<Function<String, Storage>> find() {
-        return Optional.ofNullable(CURRENT.get());
+        return Optional.ofNullable(CURRENT.get()).map(Work::storages);
     }
 
     /** Finds the storage of a URI. It may be kept, and handed to other threads. */
     public static Function<String, Storage> current() {
-        Function<String, Storage> storages = CURRENT.get();
-        if (storages == null) {
-            throw new IllegalStateException("This thread works for no job. Give the source or sink to a plan.");
-        }
-        return storages;
+        return find().orElseThrow(() ->
+                new IllegalStateException("This thread works for no job. Give the source or sink to a plan."));
     }
 }
