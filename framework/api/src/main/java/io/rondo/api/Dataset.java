@@ -77,8 +77,8 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      *
      * <p>The command's working directory has the files of {@code --files}, and is on its {@code PATH}. Its
      * standard error goes to the task's log, except for lines {@code reporter:counter:GROUP,NAME,AMOUNT}, which count.
-     * The task fails if the command exits with a code other than 0, hangs, or stops reading an input of more than
-     * 128 KiB. When the command exits or the task ends, all processes that it started are killed.
+     * The task fails if the command exits with a code other than 0, hangs, or stops reading before its last line. One
+     * that reads nothing may ignore 128 KiB. When it is done or the task ends, all processes that it started are killed.
      */
     default Dataset<Void, String> pipe(String command) {
         return pipe(command, Map.of());

@@ -84,6 +84,9 @@ final class Submission {
         if (!framework.equals(RondoProvider.FRAMEWORK) && !isDefault(conf, MRConfig.FRAMEWORK_NAME)) {
             LOG.warn("The job names the framework {}, but under bin/submit it runs on Rondo.", framework);
         }
+        if (conf.get(MRJobConfig.MAP_DEBUG_SCRIPT) != null || conf.get(MRJobConfig.REDUCE_DEBUG_SCRIPT) != null) {
+            LOG.warn("The scripts of -mapdebug and -reducedebug are not run. A failure shows the task's last lines.");
+        }
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         addLaunchersFiles();
         this.copies = new CacheCopies(conf, cache);
