@@ -9,8 +9,6 @@ import io.rondo.plan.storage.Storage;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import org.apache.hadoop.conf.Configuration;
@@ -29,21 +27,7 @@ public final class JobFileSystems {
     /** @param addresses by which paths name the store of these storages */
     private record Lent(Function<String, Storage> storages, List<String> addresses) {}
 
-    private static final Set<String> SPARED = ConcurrentHashMap.newKeySet();
-
     private JobFileSystems() {}
-
-    /**
-     * Lets the next deletion of this path in a store do nothing. Hadoop's client deletes a job's files whenever its
-     * submission throws, and cannot be told that the job may run nevertheless.
-     */
-    public static void spareOnce(String path) {
-        SPARED.add(path);
-    }
-
-    static boolean takeSparing(String path) {
-        return SPARED.remove(path);
-    }
 
     /** Makes buckets known to all configurations of this process, unless it has Hadoop's own client for them. */
     public static void addBuckets() {

@@ -286,8 +286,6 @@ public class RondoFileSystem extends ManagedFileSystem {
         String target = inStore(path);
         if (target.equals("/")) {
             return deleteRoot(path, recursive);
-        } else if (JobFileSystems.takeSparing(target)) {
-            return false;
         }
         return HadoopExceptions.translate(path, () -> {
             try {

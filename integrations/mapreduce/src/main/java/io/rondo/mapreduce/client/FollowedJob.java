@@ -1,5 +1,7 @@
 package io.rondo.mapreduce.client;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.jobmaster.client.FailureText;
@@ -7,12 +9,15 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.JobPriority;
 import org.apache.hadoop.mapreduce.JobStatus.State;
+import org.slf4j.LoggerFactory;
 
 /**
  * A job that this process has submitted. A thread waits for its changes, so Hadoop's clients, which poll, can do that
@@ -23,27 +28,49 @@ public final class FollowedJob {
     private static final long ABORT_SECONDS = 60;
 
     private final Engine engine;
-    private final String rondoId;
     private final JobID id;
     private final String name;
     private final Path file;
     private final Runnable cleaning;
     private final CountDownLatch unwatched = new CountDownLatch(1);
     private volatile JobStatus latest;
-    private volatile RuntimeException lost;
+    private volatile String rondoId = "";
+    /** Why the job is not followed any more; null while it is. */
+    private volatile IOException lost;
 
     /** @param cleaning runs when the job has ended, before anybody is told */
-    FollowedJob(Engine engine, String rondoId, JobID id, String name, Path file, Runnable cleaning) {
+    FollowedJob(Engine engine, JobID id, String name, Path file, Runnable cleaning) {
         this.engine = engine;
-        this.rondoId = rondoId;
         this.id = id;
         this.name = name;
         this.file = file;
         this.cleaning = cleaning;
     }
 
-    void follow() {
-        new DaemonThreads("hadoop-job").newThread(this::watch).start();
+    /**
+     * Throws only if the job surely does not run, since Hadoop then deletes its files. Another thread calls the master,
+     * since after an interrupt nobody would know the answer.
+     */
+    void start(Engine.PreparedJob job) {
+        try {
+            rondoId = CompletableFuture.supplyAsync(job.start(), new DaemonThreads("hadoop-submission").atMost(1))
+                    .join();
+            new DaemonThreads("hadoop-job").newThread(this::watch).start();
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof RondoException cause)
+                    || cause.kind() == ErrorKind.USER
+                    || engine.embedded()) {
+                throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            }
+            lost = new Refusals.Refused(new RondoException(
+                    cause.kind(),
+                    cause.code(),
+                    cause.getMessage() + " The master may have accepted " + id
+                            + " nevertheless. Look for it with bin/jobs list before you submit it again.",
+                    cause));
+            unwatched.countDown();
+            LoggerFactory.getLogger(FollowedJob.class).error(lost.getMessage());
+        }
     }
 
     private void watch() {
@@ -59,7 +86,10 @@ public final class FollowedJob {
             }
             latest = status;
         } catch (RuntimeException e) { // the engine has tried for minutes
-            lost = e;
+            lost = new IOException(
+                    "The state of " + id + " is not known: " + e.getMessage() + " It may still run: bin/jobs wait "
+                            + rondoId + " waits for it.",
+                    e);
         } finally {
             unwatched.countDown();
         }
@@ -78,13 +108,15 @@ public final class FollowedJob {
         return status != null && status.state().isFinal();
     }
 
+    /** False if the master's answer to the submission was lost. The job may run nevertheless. */
+    public boolean isConfirmed() {
+        return !rondoId.isEmpty();
+    }
+
     /** The latest status that the engine has given. */
     public JobStatus status() throws IOException {
         if (lost != null) {
-            throw new IOException(
-                    "The state of " + id + " is not known: " + lost.getMessage() + " It may still run: bin/jobs wait "
-                            + rondoId + " waits for it.",
-                    lost);
+            throw lost;
         }
         JobStatus status = latest;
         if (status != null) {
@@ -119,7 +151,7 @@ public final class FollowedJob {
 
     /** Waits some time for the job's end, since Hadoop's programs go on to remove its files. */
     public JobStatus kill(String reason) throws IOException {
-        if (!hasEnded()) {
+        if (isConfirmed() && !hasEnded()) {
             MasterCalls.ask(() -> {
                 engine.kill(rondoId, reason);
                 return null;

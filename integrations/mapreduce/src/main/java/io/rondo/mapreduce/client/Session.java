@@ -1,11 +1,9 @@
 package io.rondo.mapreduce.client;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.TemporaryDirectory;
-import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.jobmaster.client.JobClient;
 import java.io.IOException;
@@ -13,8 +11,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
@@ -35,8 +31,6 @@ public final class Session {
     private JobReports reports;
     private int areas;
     private boolean closed;
-    /** Whether a job may run although its submission has failed. */
-    private volatile boolean inDoubt;
 
     Session(Engine engine) {
         this.engine = engine;
@@ -89,36 +83,16 @@ public final class Session {
             throws IOException {
         requireOpen();
         TemporaryDirectory staging = directory;
-        FollowedJob followed = new FollowedJob(engine, accepted(job, id, file.getParent()), id, name, file, () -> {
+        FollowedJob followed = new FollowedJob(engine, id, name, file, () -> {
             release.run();
             staging.remove(file.getParent().getParent().getName() + "/" + id);
         });
+        followed.start(job);
         jobs.put(id, followed);
-        followed.follow();
-        if (engine.master().isPresent()) {
+        if (followed.isConfirmed() && engine.master().isPresent()) {
             reports().submitted(id, name, followed.rondoId());
         }
         return followed;
-    }
-
-    /** Returns Rondo's id. Another thread calls, since after an interrupt nobody would know whether the job runs. */
-    private String accepted(Engine.PreparedJob job, JobID id, Path files) {
-        try {
-            return CompletableFuture.supplyAsync(job.start(), new DaemonThreads("hadoop-submission").atMost(1))
-                    .join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RondoException failure && failure.kind() != ErrorKind.USER && !embedded()) {
-                inDoubt = true;
-                JobFileSystems.spareOnce(files.toUri().getPath());
-                throw new RondoException(
-                        failure.kind(),
-                        failure.code(),
-                        failure.getMessage() + " The master may have accepted " + id
-                                + " nevertheless. Look for it with bin/jobs list before you submit it again.",
-                        failure);
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
     }
 
     /** Empty for a job of another process. */
@@ -153,7 +127,7 @@ public final class Session {
     }
 
     private void cleanUp() {
-        boolean needed = !stopSubmitting().isEmpty() || inDoubt;
+        boolean needed = !stopSubmitting().isEmpty();
         try {
             if (engine.embedded()) { // its jobs end first, since they need their files to abort
                 engine.close();

@@ -8,7 +8,6 @@ import io.rondo.client.engine.MainLauncher;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.mapreduce.client.FollowedJob;
 import io.rondo.mapreduce.client.Refusals;
-import io.rondo.mapreduce.client.Session;
 import io.rondo.mapreduce.client.Sessions;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -67,7 +66,7 @@ final class MainRun implements MainLauncher.Main {
             report(failure.get(), inStore);
         }
         awaitThreads(earlier);
-        return failure.isEmpty() && awaitEmbeddedJobs(launch.quiet());
+        return failure.isEmpty() && awaitJobs(launch.quiet());
     }
 
     @Override
@@ -154,14 +153,16 @@ final class MainRun implements MainLauncher.Main {
     }
 
     /** Waits as Hadoop's local runner does. Returns whether all have succeeded, since the program cannot tell any more. */
-    private static boolean awaitEmbeddedJobs(boolean quiet) throws IOException {
+    private static boolean awaitJobs(boolean quiet) throws IOException {
         List<FollowedJob> jobs = Sessions.all().stream()
-                .filter(Session::embedded)
-                .flatMap(session -> session.unfinished().stream())
+                .flatMap(session ->
+                        session.unfinished().stream().filter(job -> session.embedded() || !job.isConfirmed()))
                 .toList();
         boolean succeeded = true;
         for (FollowedJob job : jobs) {
-            if (!quiet) {
+            if (!job.isConfirmed()) {
+                return false;
+            } else if (!quiet) {
                 System.err.println("Waiting for " + job.id() + ", which runs in this process.");
             }
             succeeded &= job.awaitEnd().state() == JobState.SUCCEEDED;

@@ -65,7 +65,7 @@ final class ProcessEnd {
                         told = true;
                     }
                     kill(job, reason);
-                } else if (!quiet) {
+                } else if (!quiet && job.isConfirmed()) {
                     System.err.println(job.id() + " goes on. bin/jobs wait " + job.rondoId() + " waits for its end.");
                 }
             }

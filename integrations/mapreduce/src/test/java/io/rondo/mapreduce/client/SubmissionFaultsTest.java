@@ -69,8 +69,10 @@ class SubmissionFaultsTest {
         Session session = sessionThat(() -> {
             throw RondoException.retryable(ErrorCode.NO_CLUSTER, "No cluster answers.");
         });
+        Job job = wordCount("lost");
+        job.getConfiguration().set("tmpfiles", directory.resolve("in").toUri().toString());
 
-        IOException failure = assertThrows(IOException.class, wordCount("lost")::submit);
+        IOException failure = assertThrows(IOException.class, () -> job.waitForCompletion(false));
         session.close();
 
         assertSucceeds("lost");
