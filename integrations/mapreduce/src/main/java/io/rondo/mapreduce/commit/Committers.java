@@ -45,7 +45,7 @@ final class Committers {
         return usesNewApi(conf) ? newFormat(conf).getOutputCommitter(context) : conf.getOutputCommitter();
     }
 
-    private static OutputFormat<?, ?> newFormat(JobConf conf) {
+    static OutputFormat<?, ?> newFormat(JobConf conf) {
         return ReflectionUtils.newInstance(
                 conf.getClass(MRJobConfig.OUTPUT_FORMAT_CLASS_ATTR, TextOutputFormat.class, OutputFormat.class), conf);
     }

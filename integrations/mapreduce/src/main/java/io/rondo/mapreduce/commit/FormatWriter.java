@@ -11,24 +11,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
-import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.FileUtil;
-import org.apache.hadoop.mapred.FileOutputCommitter;
 import org.apache.hadoop.mapred.FileOutputFormat;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapred.Reporter;
 import org.apache.hadoop.mapreduce.MRConfig;
-import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.OutputCommitter;
-import org.apache.hadoop.mapreduce.OutputFormat;
 import org.apache.hadoop.mapreduce.RecordWriter;
 import org.apache.hadoop.mapreduce.TaskAttemptContext;
 import org.apache.hadoop.mapreduce.TaskAttemptID;
 import org.apache.hadoop.mapreduce.TaskID;
 import org.apache.hadoop.mapreduce.TaskType;
-import org.apache.hadoop.util.ReflectionUtils;
 import org.slf4j.LoggerFactory;
 
 /** One attempt of a {@link FormatSink}. It calls the format and its committer as one of Hadoop's reducers does. */
@@ -61,46 +55,17 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
         this.scratch = Files.createTempDirectory("rondo-format");
     }
 
-    @SuppressWarnings("unchecked")
     void begin(CommitPlan plan) throws IOException, InterruptedException {
         FormatSetup.describe(id, conf);
         conf.set(MRConfig.LOCAL_DIR, scratch.toString());
         commit.bind(plan, attempt.job());
         context = Committers.context(conf, id);
-        OutputFormat<Object, Object> format = conf.getUseNewReducer()
-                ? ReflectionUtils.newInstance(
-                        conf.getClass(MRJobConfig.OUTPUT_FORMAT_CLASS_ATTR, null, OutputFormat.class), conf)
-                : null;
-        committer = format == null ? conf.getOutputCommitter() : format.getOutputCommitter(context);
-        FileOutputFormat.setWorkOutputPath(
-                conf,
-                committer instanceof FileOutputCommitter files
-                        ? files.getTaskAttemptPath((org.apache.hadoop.mapred.TaskAttemptContext) context)
-                        : FileOutputFormat.getOutputPath(conf));
-        context = Committers.context(conf, id);
+        TaskOutput output = new TaskOutput(conf, conf.getUseNewReducer(), context);
+        committer = output.committer();
         writesHiddenFiles = plan.isHidden()
-                && (FileOutputFormat.class.isAssignableFrom(Committers.format(conf))
-                        || format instanceof org.apache.hadoop.mapreduce.lib.output.FileOutputFormat);
+                && (output.writesFiles() || FileOutputFormat.class.isAssignableFrom(Committers.format(conf)));
         committer.setupTask(context);
-        writer = format == null ? ofOldApi() : format.getRecordWriter(context);
-    }
-
-    @SuppressWarnings("unchecked")
-    private RecordWriter<Object, Object> ofOldApi() throws IOException {
-        String name = String.format(Locale.ROOT, "part-%05d", attempt.task());
-        org.apache.hadoop.mapred.RecordWriter<Object, Object> old =
-                conf.getOutputFormat().getRecordWriter(FileSystem.get(conf), conf, name, Reporter.NULL);
-        return new RecordWriter<>() {
-            @Override
-            public void write(Object key, Object value) throws IOException {
-                old.write(key, value);
-            }
-
-            @Override
-            public void close(TaskAttemptContext ignored) throws IOException {
-                old.close(Reporter.NULL);
-            }
-        };
+        writer = output.open(context, Reporter.NULL);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rondo.mapreduce.task;
 
 import io.rondo.api.TaskContext;
 import io.rondo.mapreduce.commit.AttemptCommit;
+import io.rondo.mapreduce.commit.TaskOutput;
 import io.rondo.mapreduce.job.HadoopCounters;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.streaming.StreamingTasks;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hadoop.fs.FileUtil;
-import org.apache.hadoop.mapred.FileOutputCommitter;
-import org.apache.hadoop.mapred.FileOutputFormat;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapred.MapTask;
 import org.apache.hadoop.mapred.ReduceTask;
@@ -26,11 +25,9 @@ import org.apache.hadoop.mapred.TaskID;
 import org.apache.hadoop.mapreduce.MRConfig;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.OutputCommitter;
-import org.apache.hadoop.mapreduce.OutputFormat;
 import org.apache.hadoop.mapreduce.TaskAttemptContext;
 import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.mapreduce.counters.Limits;
-import org.apache.hadoop.util.ReflectionUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,10 +47,7 @@ final class HadoopAttempt {
     final AttemptReporter reporter;
     final FileTraffic traffic;
 
-    /** Null for the old API. */
-    OutputFormat<Object, Object> outputFormat;
-
-    OutputCommitter committer;
+    TaskOutput output;
     JobSurroundings surroundings;
     private boolean aborting;
 
@@ -142,7 +136,8 @@ final class HadoopAttempt {
         traffic.begin();
         try (AttemptReporter.Reports reports = reporter.start()) {
             AttemptCommit commit = AttemptCommit.begin(job, conf, id, context);
-            openCommitter(hadoop);
+            output = new TaskOutput(conf, usesNewApi(), hadoop);
+            OutputCommitter committer = output.committer();
             try {
                 committer.setupTask(hadoop);
                 loop.run(this);
@@ -163,31 +158,12 @@ final class HadoopAttempt {
         context.positionBy(null);
     }
 
-    @SuppressWarnings("unchecked")
-    private void openCommitter(TaskAttemptContext hadoop) throws Exception {
-        if (usesNewApi()) {
-            outputFormat =
-                    (OutputFormat<Object, Object>) ReflectionUtils.newInstance(hadoop.getOutputFormatClass(), conf);
-            committer = outputFormat.getOutputCommitter(hadoop);
-        } else {
-            committer = conf.getOutputCommitter();
-        }
-        org.apache.hadoop.fs.Path output = FileOutputFormat.getOutputPath(conf);
-        if (output != null) {
-            FileOutputFormat.setWorkOutputPath(
-                    conf,
-                    committer instanceof FileOutputCommitter files
-                            ? files.getTaskAttemptPath((org.apache.hadoop.mapred.TaskAttemptContext) hadoop)
-                            : output);
-        }
-    }
-
     /** A killed attempt is interrupted, which would keep its committer from cleaning up. */
     private void abort(TaskAttemptContext hadoop) {
         aborting = true;
         boolean interrupted = Thread.interrupted();
         try {
-            committer.abortTask(hadoop);
+            output.committer().abortTask(hadoop);
         } catch (IOException | RuntimeException e) {
             LOG.warn("The committer could not abort {}: {}", id, e.toString());
         } finally {

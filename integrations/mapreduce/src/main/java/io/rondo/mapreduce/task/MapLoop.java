@@ -54,7 +54,7 @@ final class MapLoop {
         InputSplit split = (InputSplit) input.split();
         Mapper<Object, Object, Object, Object>.Context own = new WrappedMapper<>()
                 .getMapContext(new MapContextImpl<>(
-                        conf, attempt.id, reader, writer, attempt.committer, attempt.reporter, split));
+                        conf, attempt.id, reader, writer, attempt.output.committer(), attempt.reporter, split));
         Steps.Step map = () -> {
             reader.initialize(split, own);
             mapper.run(own);

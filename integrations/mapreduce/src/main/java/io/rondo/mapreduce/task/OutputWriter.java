@@ -1,8 +1,6 @@
 package io.rondo.mapreduce.task;
 
 import java.io.IOException;
-import java.util.Locale;
-import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.mapred.FileOutputFormat;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.Counter;
@@ -22,32 +20,11 @@ final class OutputWriter extends RecordWriter<Object, Object> {
         this.reporter = attempt.reporter;
         this.records = reporter.getCounter(
                 attempt.task.isMapTask() ? TaskCounter.MAP_OUTPUT_RECORDS : TaskCounter.REDUCE_OUTPUT_RECORDS);
-        boolean files = attempt.usesNewApi()
-                ? attempt.outputFormat instanceof org.apache.hadoop.mapreduce.lib.output.FileOutputFormat
-                : conf.getOutputFormat() instanceof FileOutputFormat;
-        this.bytes = attempt.traffic.writing(files ? FileOutputFormat.getOutputPath(conf) : null, conf);
+        this.bytes = attempt.traffic.writing(
+                attempt.output.writesFiles() ? FileOutputFormat.getOutputPath(conf) : null, conf);
         long start = bytes.now();
-        this.writer = attempt.usesNewApi() ? attempt.outputFormat.getRecordWriter(context) : ofOldApi(attempt);
+        this.writer = attempt.output.open(context, reporter);
         bytes.countSince(start);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static RecordWriter<Object, Object> ofOldApi(HadoopAttempt attempt) throws IOException {
-        String name = String.format(Locale.ROOT, "part-%05d", attempt.task.getPartition());
-        org.apache.hadoop.mapred.RecordWriter<Object, Object> old = attempt.conf
-                .getOutputFormat()
-                .getRecordWriter(FileSystem.get(attempt.conf), attempt.conf, name, attempt.reporter);
-        return new RecordWriter<>() {
-            @Override
-            public void write(Object key, Object value) throws IOException {
-                old.write(key, value);
-            }
-
-            @Override
-            public void close(TaskAttemptContext context) throws IOException {
-                old.close(attempt.reporter);
-            }
-        };
     }
 
     @Override

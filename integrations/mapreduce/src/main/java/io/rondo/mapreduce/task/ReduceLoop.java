@@ -76,7 +76,7 @@ final class ReduceLoop {
                                 groups,
                                 values,
                                 writer,
-                                attempt.committer,
+                                attempt.output.committer(),
                                 reporter,
                                 grouping,
                                 keyClass,
