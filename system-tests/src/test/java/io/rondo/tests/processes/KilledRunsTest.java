@@ -8,32 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.disk.Disk;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.client.JobFailed;
-import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.fault.KillTally;
 import io.rondo.testing.postgres.Postgres;
-import io.rondo.testing.s3.Endpoint;
-import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.commands.Commands;
-import io.rondo.tests.faults.ClassPaths;
 import io.rondo.tests.faults.FaultsPage;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -41,75 +31,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Kills processes without a cluster with {@code kill -9} while they write two directories and a table, and runs their
- * jobs again. {@code -Drondo.kills=N} sets the number of kills at random moments.
- */
+/** The directories are on a disk or on HDFS. */
 @Tag("process")
-class KilledRunsTest {
-    private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
-    private static final int KILLS = Integer.getInteger("rondo.kills", 2);
+class KilledRunsTest extends KilledRuns {
     private static final int KILLS_WORTH_AN_ARCHIVE = 10;
-    private static final int MAX_DELAY_NANOS = 10_000_000;
-    /** A step of an Iceberg table has many requests. */
-    private static final int MAX_LAKE_DELAY_NANOS = 150_000_000;
-
-    private static Postgres server;
-    /** Has no password, which the job fetches. */
-    private static String url;
-
-    @TempDir
-    Path directory;
-
-    private Rondo rondo;
-    private Process doomed;
-    private List<String> classOptions = List.of("-cp", System.getProperty("java.class.path"));
-
-    private final Map<String, String> environment = new HashMap<>();
-
-    @BeforeAll
-    static void startServer() throws Exception {
-        server = new Postgres();
-        server.kill();
-        server.start(40);
-        url = server.address() + "?sslmode=disable&user=etl";
-    }
-
-    @AfterAll
-    static void stopServer() throws IOException {
-        if (server != null) {
-            server.close();
-        }
-    }
-
-    @BeforeEach
-    void startEngine() {
-        rondo = DoomedRuns.engine(directory.toString());
-    }
-
-    @AfterEach
-    void nothingIsLeft() throws Exception {
-        kill();
-        rondo.close();
-        assertEquals(List.of(), hidden(directory));
-        assertEquals(List.of(), Postgres.leftovers(server.url()));
-    }
 
     @Test
     void afterAKillAtEachStepTheNextRunLeavesEachOutputOnce() throws Exception {
@@ -163,111 +96,6 @@ class KilledRunsTest {
     }
 
     @Test
-    void afterAKillAtEachStepOfAnIncrementalRunEachRowIsThereOnce() throws Exception {
-        List<String> jobs = new ArrayList<>();
-        for (String step : stepsOfIncrementalRun("new_rehearsal")) {
-            jobs.add(withPosition("new_" + jobs.size()) + ":" + step);
-        }
-        String held = withPosition("new_held");
-        startUntilReached(
-                Stream.concat(jobs.stream(), Stream.of(held + ":RUN_DECIDED")).toList());
-        String reset = "position reset " + directory.resolve(held).resolve("position");
-        assertEquals("output-reserved", end(rondo, held));
-        assertEquals(
-                "output-reserved", Commands.run(2, reset).at("/failure/code").asText());
-        kill();
-        assertEquals(
-                "output-reserved", Commands.run(2, reset).at("/failure/code").asText());
-        assertTrue(run(held).nothingNew());
-        assertNewRowsOnce(held, 2);
-        for (int i = 0; i < jobs.size(); i++) {
-            String name = jobs.get(i).split(":", 2)[0];
-            String show = "position show " + directory.resolve(name).resolve("position");
-            assertTrue(Commands.run(0, show).at("/exists").asBoolean(), jobs.get(i));
-            rerun(name, i % 2 == 0);
-        }
-    }
-
-    @Test
-    @Tag("faults")
-    @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
-    void afterAKillAtEachStepAPositionInABucketLeavesEachRowOnce() throws Exception {
-        withBucket((objects, bucket) -> {
-            List<String> jobs = new ArrayList<>();
-            for (String step : stepsOfIncrementalRun("new_bucket")) {
-                jobs.add(withPosition("new_bucket_" + jobs.size()) + ":" + step);
-            }
-            startUntilReached(jobs);
-            kill();
-            for (int i = 0; i < jobs.size(); i++) {
-                String name = jobs.get(i).split(":", 2)[0];
-                setHeartbeat(objects, bucket, name, 0);
-                rerun(name, i % 2 == 0);
-                assertEquals(
-                        2,
-                        objects.keys(bucket).stream()
-                                .filter(key -> key.startsWith(name + "/"))
-                                .count(),
-                        jobs.get(i));
-            }
-        });
-    }
-
-    /** Each time that a run which replaces a position reaches a point of its commit. */
-    private List<String> stepsOfIncrementalRun(String name) throws Exception {
-        withPosition(name);
-        List<FaultPoint> points = new CopyOnWriteArrayList<>();
-        try (Rondo counted = Faults.under(points::add, () -> DoomedRuns.engine(directory.toString()))) {
-            DoomedRuns.run(counted, directory.toString(), url, name);
-        }
-        Map<FaultPoint, Integer> times = new HashMap<>();
-        return points.stream()
-                .filter(point -> point.name().matches("RUN_.*|OUTPUT_.*|SINK_(PREPARED|PUBLISHED)"))
-                .map(point -> point + "#" + times.merge(point, 1, Integer::sum))
-                .toList();
-    }
-
-    /** Runs an incremental job on one file, and adds a second. */
-    private String withPosition(String name) throws Exception {
-        addFile(table(name), 1);
-        run(name);
-        addFile(name, 2);
-        return name;
-    }
-
-    private void addFile(String name, int number) throws IOException {
-        Path in = Files.createDirectories(directory.resolve(name).resolve("in"));
-        Files.writeString(in.resolve("file-" + number), number + "\n");
-    }
-
-    private void rerun(String name, boolean withMore) throws Exception {
-        if (withMore) {
-            addFile(name, 3);
-        }
-        run(name);
-        assertNewRowsOnce(name, withMore ? 3 : 2);
-        assertTrue(run(name).nothingNew(), name);
-    }
-
-    private void assertNewRowsOnce(String name, int rows) throws IOException {
-        List<String> ids =
-                IntStream.rangeClosed(1, rows).mapToObj(String::valueOf).toList();
-        assertEquals(ids, Postgres.sql(server.url(), "SELECT id FROM " + name + " ORDER BY id"), name);
-        List<String> lines = new ArrayList<>();
-        try (DirectoryStream<Path> parts =
-                Files.newDirectoryStream(directory.resolve(name).resolve("out"), "part-*")) {
-            for (Path part : parts) {
-                lines.addAll(Files.readAllLines(part));
-            }
-        }
-        assertEquals(
-                ids,
-                lines.stream().map(line -> line.replaceAll("\\D", "")).sorted().toList(),
-                name);
-        assertEquals(List.of(), hidden(directory.resolve(name)), name);
-    }
-
-    @Test
     void afterAKillAtARandomMomentTheNextRunLeavesEachOutputOnce() throws Exception {
         AtomicInteger points = new AtomicInteger();
         try (Rondo counted = Faults.under(
@@ -297,15 +125,6 @@ class KilledRunsTest {
                 prepared transaction left behind.
 
                 Of %d killed runs: %s.""".formatted(KILLS, tally));
-    }
-
-    private void archiveClasses(String name) throws Exception {
-        String jars = ClassPaths.ofJars(directory);
-        Path archive = directory.resolve("classes.jsa");
-        classOptions = List.of("-cp", jars, "-XX:ArchiveClassesAtExit=" + archive);
-        start(List.of(table(name) + ":0")).transferTo(Writer.nullWriter());
-        assertEquals(0, doomed.waitFor());
-        classOptions = List.of("-cp", jars, "-XX:SharedArchiveFile=" + archive);
     }
 
     @Test
@@ -372,152 +191,6 @@ class KilledRunsTest {
         }
     }
 
-    /** The children share a temporary directory, like processes of one machine. This JVM stands for another machine. */
-    @Test
-    void runsThatAlsoWriteToABucketAreRecoveredHereAtOnceAndElsewhereLater() throws Exception {
-        withBucket((objects, bucket) -> {
-            List<String> jobs = List.of(
-                    table("bucket_undone") + ":RUN_DECIDING",
-                    table("bucket_finished") + ":OUTPUT_PUBLISHED",
-                    table("bucket_elsewhere") + ":RUN_DECIDED");
-            startUntilReached(jobs);
-            kill();
-            setHeartbeat(objects, bucket, "bucket_elsewhere", System.currentTimeMillis() * 2);
-            // The run has local outputs too, so its record is followed only by a command that names it.
-            var refusal = Commands.run(2, "recover s3://" + bucket + "/bucket_elsewhere/c")
-                    .get("failure");
-            assertEquals("output-reserved", refusal.get("code").asText());
-            String elsewhere = refusal.get("message").asText().replaceFirst(".* bin/rondo (recover \\S+) .*", "$1");
-            assertEquals(
-                    "RUNNING", Commands.run(0, elsewhere).at("/runs/0/state").asText());
-            setHeartbeat(objects, bucket, "bucket_elsewhere", 0);
-            assertEquals(DoomedRuns.ROWS, run("bucket_elsewhere").counter("test", "rows"));
-
-            runInChild(List.of("bucket_undone", "bucket_finished"));
-            for (String job : jobs) {
-                assertOnce(objects, bucket, job.split(":", 2)[0]);
-            }
-        });
-    }
-
-    @Test
-    @Tag("faults")
-    @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
-    void afterAKillAtARandomMomentTheNextRunLeavesABucketsOutputOnce() throws Exception {
-        withBucket((objects, bucket) -> killAtRandom(objects, bucket, "bucket_random_", MAX_DELAY_NANOS));
-    }
-
-    @Test
-    void runsThatAlsoWriteIcebergTablesAreRecoveredByTheNextRunOrTheCommand() throws Exception {
-        List<String> jobs = List.of(
-                table("lake_undone") + ":RUN_DECIDING",
-                table("lake_finished") + ":SINK_PUBLISHED",
-                table("lake_command") + ":RUN_DECIDED");
-        startUntilReached(jobs);
-        kill();
-        assertEquals("FINISHED", recover("lake_command"));
-        run("lake_undone");
-        run("lake_finished");
-        for (String job : jobs) {
-            assertOnce(job.split(":", 2)[0]);
-        }
-    }
-
-    @Test
-    @Tag("faults")
-    @EnabledIfSystemProperty(named = "rondo.kills", matches = ".+")
-    void afterAKillAtARandomMomentTheNextRunLeavesABucketAndIcebergTablesOnce() throws Exception {
-        withBucket(ObjectServer.Kind.MINIO, (objects, bucket) -> {
-            archiveClasses("bucket_lake_archived");
-            int undone = killAtRandom(objects, bucket, "bucket_lake_", MAX_LAKE_DELAY_NANOS);
-            String result = undone + " before the decision, " + (KILLS - undone) + " after it";
-            FaultsPage.publish(
-                    "lake-kills", KILLS + " kills", KILLS + " passed: " + result, """
-                    # A job with a bucket, Iceberg and a database, killed and run again
-
-                    The job writes a directory in a bucket, two Iceberg tables there, two local directories and a PostgreSQL
-                    table. Its process gets `kill -9` up to 150 ms after a random fault point. After the next run each output
-                    must be there once, with no pending upload, unnamed data file or manifest, table property, staging table
-                    or prepared transaction left behind.
-
-                    Of %d kills: %s.""".formatted(KILLS, result));
-        });
-    }
-
-    /** Returns the number of runs that had not decided. */
-    private int killAtRandom(ObjectServer objects, String bucket, String prefix, int maxDelayNanos) throws Exception {
-        AtomicInteger points = new AtomicInteger();
-        try (Rondo counted = Faults.under(
-                point -> points.addAndGet(DoomedRuns.isOfJob(point) ? 1 : 0),
-                () -> DoomedRuns.engine(directory.toString()))) {
-            DoomedRuns.run(counted, directory.toString(), url, table(prefix + "rehearsal"));
-        }
-        Random random = new Random(SEED);
-        int undecided = 0;
-        for (int i = 0; i < KILLS; i++) {
-            String name = table(prefix + i);
-            startUntilReached(List.of(name + ":" + random.nextInt(points.get() - 1)));
-            LockSupport.parkNanos(random.nextInt(maxDelayNanos));
-            kill();
-            Pattern decided = Pattern.compile(name + "/.*/(decision|_SUCCESS)");
-            undecided += objects.keys(bucket).stream().anyMatch(decided.asMatchPredicate()) ? 0 : 1;
-            setHeartbeat(objects, bucket, name, 0);
-            assertTrue(end(rondo, name).matches("succeeded|output-exists"), name + ", seed " + SEED);
-            assertOnce(objects, bucket, name);
-        }
-        return undecided;
-    }
-
-    private interface BucketTrial {
-        void run(ObjectServer objects, String bucket) throws Exception;
-    }
-
-    private void withBucket(BucketTrial trial) throws Exception {
-        withBucket(ObjectServer.Kind.SEAWEEDFS, trial);
-    }
-
-    private void withBucket(ObjectServer.Kind kind, BucketTrial trial) throws Exception {
-        try (ObjectServer objects = new ObjectServer(kind)) {
-            String bucket = objects.newBucket();
-            environment.putAll(objects.environment());
-            System.setProperty(DoomedRuns.BUCKET, "s3://" + bucket);
-            Endpoint.Restore settings = objects.useInThisJvm();
-            try (settings) {
-                trial.run(objects, bucket);
-            }
-            assertEquals(List.of(), objects.pendingUploads(bucket));
-        } finally {
-            System.clearProperty(DoomedRuns.BUCKET);
-        }
-    }
-
-    private static void setHeartbeat(ObjectServer objects, String bucket, String name, long millis) {
-        for (String key : objects.keys(bucket)) {
-            if (key.startsWith(name + "/") && key.endsWith("/alive")) {
-                objects.put(bucket, key, objects.text(bucket, key).replaceFirst(" .*", " " + millis));
-            }
-        }
-    }
-
-    private void runInChild(List<String> names) throws IOException {
-        try (BufferedReader lines =
-                start(names.stream().map(name -> name + ":1000").toList())) {
-            for (String name : names) {
-                assertEquals("ended", lines.readLine(), name);
-            }
-        }
-    }
-
-    private void assertOnce(ObjectServer objects, String bucket, String name) throws Exception {
-        List<String> keys = objects.keys(bucket).stream()
-                .filter(key -> key.startsWith(name + "/"))
-                .toList();
-        assertEquals(2, keys.size(), keys + ", seed " + SEED);
-        assertEquals(name + "/c/_SUCCESS", keys.get(0));
-        assertEquals(DoomedRuns.ROWS, objects.text(bucket, keys.get(1)).lines().count());
-        assertOnce(name);
-    }
-
     private static FileStatus[] glob(FileSystem files, String pattern) throws IOException {
         return files.globStatus(new org.apache.hadoop.fs.Path(pattern));
     }
@@ -570,104 +243,6 @@ class KilledRunsTest {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String table(String name) {
-        Postgres.sql(server.url(), "CREATE TABLE " + name + " (id bigint)");
-        return name;
-    }
-
-    private JobResult run(String name) throws JobFailed, InterruptedException {
-        return DoomedRuns.run(rondo, directory.toString(), url, name);
-    }
-
-    private String end(Rondo engine, String name) throws InterruptedException {
-        try {
-            DoomedRuns.run(engine, directory.toString(), url, name);
-            return "succeeded";
-        } catch (JobFailed e) {
-            return e.code();
-        }
-    }
-
-    private String recover(String name) throws Exception {
-        return Commands.run(0, "recover " + directory.resolve(name).resolve("two/b"))
-                .at("/runs/0/state")
-                .asText();
-    }
-
-    private BufferedReader start(List<String> jobs) throws IOException {
-        return start(
-                DoomedRuns.class,
-                Stream.concat(Stream.of(directory.toString(), url), jobs.stream())
-                        .toList());
-    }
-
-    private BufferedReader start(Class<?> main, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
-                "-XX:-UsePerfData"));
-        command.add("-D" + DoomedRuns.BUCKET + "=" + System.getProperty(DoomedRuns.BUCKET, ""));
-        command.addAll(classOptions);
-        command.add(main.getName());
-        command.addAll(arguments);
-        ProcessBuilder process = new ProcessBuilder(command)
-                .redirectError(directory.resolve("log").toFile());
-        process.environment().putAll(environment);
-        doomed = process.start();
-        return doomed.inputReader(StandardCharsets.UTF_8);
-    }
-
-    private void startUntilReached(List<String> jobs) throws IOException {
-        BufferedReader lines = start(jobs);
-        for (int i = 0; i < jobs.size(); i++) {
-            assertEquals(DoomedRuns.REACHED, lines.readLine(), Files.readString(directory.resolve("log")));
-        }
-    }
-
-    private void kill() throws InterruptedException {
-        if (doomed != null) {
-            doomed.destroyForcibly().waitFor();
-        }
-    }
-
-    private static List<Path> hidden(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root, 3)) {
-            return files.filter(file -> file.getFileName().toString().matches("\\..*\\.rondo-.*"))
-                    .toList();
-        }
-    }
-
-    private static void assertRowsOnce(String name) {
-        assertEquals(
-                List.of(DoomedRuns.ROWS + " " + DoomedRuns.ROWS),
-                Postgres.sql(server.url(), "SELECT count(*) || ' ' || count(DISTINCT id) FROM " + name),
-                name + ", seed " + SEED);
-    }
-
-    private void assertOnce(String name) throws Exception {
-        String which = name + ", seed " + SEED;
-        assertRowsOnce(name);
-        if (name.contains("lake")) {
-            long rows = DoomedRuns.ROWS;
-            assertEquals(
-                    List.of(rows, rows),
-                    DoomedRuns.lake(directory.toString(), url, name).rows(true),
-                    which);
-        }
-        if (!name.startsWith("table")) {
-            Path a = directory.resolve(name).resolve("one/a b");
-            Path b = directory.resolve(name).resolve("two/b");
-            assertEquals(
-                    DoomedRuns.ROWS,
-                    Files.readAllLines(a.resolve("part-m-00000")).size(),
-                    which);
-            assertEquals(Files.readString(a.resolve("_SUCCESS")), Files.readString(b.resolve("_SUCCESS")), which);
-            assertEquals(List.of(), hidden(directory.resolve(name)), which);
         }
     }
 }
