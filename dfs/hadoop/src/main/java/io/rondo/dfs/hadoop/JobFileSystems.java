@@ -85,7 +85,9 @@ public final class JobFileSystems {
                 .filter(lent -> authority == null || lent.addresses.contains(authority))
                 .map(Lent::storages)
                 .toList();
-        return JobStorages.find().filter(all::contains).or(all.stream()::findFirst);
+        return all.isEmpty() // as always in the jar for Hadoop's clients, which lacks the engine's classes
+                ? Optional.empty()
+                : JobStorages.find().filter(all::contains).or(all.stream()::findFirst);
     }
 
     /** The storage of a bucket. Unless a worker grants the access, settings such as {@code fs.s3a.endpoint} count. */
