@@ -8,7 +8,7 @@ import java.util.Optional;
 /** What the readers of other formats say about a SequenceFile. */
 public final class SequenceFileAdvice {
     static final String TO_READ =
-            "Read it with io.rondo.mapreduce.HadoopFormats.sequenceFile, or look at it with bin/fs -text";
+            "Read it with io.rondo.mapreduce.HadoopFormats.sequenceFile, or look at it with bin/fs -text URI";
 
     private static final byte[] MAGIC = {'S', 'E', 'Q', 6};
 
