@@ -76,25 +76,38 @@ final class SecureCluster implements AutoCloseable {
     private final Machines machines;
 
     SecureCluster() throws Exception {
+        this(false);
+    }
+
+    /** One daemon of each kind on loopback, and no web server. */
+    static SecureCluster small() throws Exception {
+        return new SecureCluster(true);
+    }
+
+    private SecureCluster(boolean small) throws Exception {
         directory = Files.createTempDirectory("rondo-secure");
         try {
             closer.add(() -> Disk.deleteTree(directory));
-            Optional<NetworkNamespaces> networks = NetworkNamespaces.make().map(closer::add);
-            isolating = networks.isPresent();
+            Optional<NetworkNamespaces> networks =
+                    small ? Optional.empty() : NetworkNamespaces.make().map(closer::add);
+            isolating = small ? Files.getAttribute(directory, "unix:uid").equals(0) : networks.isPresent();
             machines = networks.map(Machines.class::cast).orElse(Machines.here("127.0.0.1"));
             Settings settings = Settings.of(
                     Map.of("rondo.session-timeout", "20s", "rondo.worker-timeout", "60s", "rondo.chunk-size", "1m"));
             daemons = closer.add(ProcessCluster.startWithCertificates(
-                    new MiniClusterSettings(directory.resolve("cluster"), false, 1, 2, 0, settings).withZooKeepers(3),
+                    new MiniClusterSettings(directory.resolve("cluster"), false, 1, small ? 1 : 2, 0, settings)
+                            .withZooKeepers(small ? 1 : 3),
                     new QuickStarting(machines)));
-            startWorker();
-            web = Address.parse(URI.create(start(
-                            "web",
-                            List.of(),
-                            System.getProperty("java.class.path"),
-                            WebCommand.class,
-                            issueHost("web", PeerRole.WEB)))
-                    .getAuthority());
+            startWorker(small ? "870010-870019" : "870000-870009");
+            web = small
+                    ? null
+                    : Address.parse(URI.create(start(
+                                    "web",
+                                    List.of(),
+                                    System.getProperty("java.class.path"),
+                                    WebCommand.class,
+                                    issueHost("web", PeerRole.WEB)))
+                            .getAuthority());
         } catch (Exception | Error e) {
             closer.close();
             throw e;
@@ -121,7 +134,7 @@ final class SecureCluster implements AutoCloseable {
     }
 
     /** Other users may not be able to read the build, so the worker gets a copy of the class path. */
-    private void startWorker() throws Exception {
+    private void startWorker(String users) throws Exception {
         List<String> classes = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (Files.exists(Path.of(entry))) {
@@ -154,7 +167,7 @@ final class SecureCluster implements AutoCloseable {
                 workerHome().resolve("scratch").toString(),
                 "-Drondo.slots=4",
                 "-Drondo.drain-timeout=0s",
-                "-Drondo.task-users=" + (isolating ? "870000-870009" : ""));
+                "-Drondo.task-users=" + (isolating ? users : ""));
         until("the worker registers", () -> !jobs("admin").workers().isEmpty());
     }
 

@@ -2,6 +2,7 @@ package io.rondo.worker.commit;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.security.TaskUserMark;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobMasterClient;
@@ -82,14 +83,7 @@ public final class OutputActionRunner {
         if (isolating && storages.of(target.uri()).scheme().equals("file")) {
             return work.action() == OutputAction.CLEAN
                     ? new Report.OutputDone(work.attempt(), "")
-                    : failed(
-                            work,
-                            target,
-                            ErrorKind.USER,
-                            "output-unusable",
-                            "Jobs of this cluster run as changing system users, who cannot own files "
-                                    + "on a shared disk. Write to rondo: or hdfs:, and copy the result with "
-                                    + "bin/fs -get.");
+                    : failed(work, target, ErrorKind.USER, "output-unusable", TaskUserMark.NO_LOCAL_OUTPUTS);
         }
         Storage storage = storages.of(target.uri());
         DirectoryOutput output = DirectoryOutput.of(

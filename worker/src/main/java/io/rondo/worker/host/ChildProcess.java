@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.PrivateFiles;
+import io.rondo.base.security.TaskUserMark;
 import io.rondo.base.wire.Wire;
 import io.rondo.command.InheritedDescriptor;
 import io.rondo.dfs.model.ChunkRef;
@@ -125,6 +126,7 @@ final class ChildProcess {
                     "-Duser.name=" + System.getProperty("user.name"),
                     "-Duser.home=" + directory,
                     "-Djava.io.tmpdir=" + directory,
+                    TaskUserMark.FLAG,
                     "-XX:-UsePerfData"));
         }
         String logging = System.getProperty(LOGGING); // the same log level as in this process

@@ -94,12 +94,7 @@ public final class HadoopStorage implements OutputStorage {
         static final Configuration CONFIGURATION = SiteConfiguration.ofEnvironment();
 
         static {
-            try {
-                UserGroupInformation.getLoginUser();
-            } catch (IOException e) { // a user from rondo.task-users has no account
-                UserGroupInformation.setLoginUser(
-                        UserGroupInformation.createRemoteUser(System.getProperty("user.name")));
-            }
+            HadoopLogin.ensure();
         }
     }
 

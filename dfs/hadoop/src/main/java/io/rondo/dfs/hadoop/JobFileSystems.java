@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.security.TaskUserMark;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.dfs.storage.Storages;
@@ -48,6 +49,9 @@ public final class JobFileSystems {
      * @param addresses by which paths name that job's own store, separated by commas; may be null
      */
     public static void useThoseOfThread(String addresses) {
+        if (TaskUserMark.isSet()) {
+            HadoopLogin.ensure();
+        }
         JobStorages.find().ifPresent(storages -> {
             Lent lent = new Lent(storages, addresses == null ? List.of() : ClusterAddresses.addresses(addresses));
             LENT.addFirst(lent);

@@ -41,6 +41,7 @@ final class FormatSteps implements Committer {
 
     @Override
     public void reserve() throws Exception {
+        LocalOutputs.refuseForTaskUser(staged.conf());
         Closeable leaving = this::leaveReservation;
         try (leaving) {
             CommitPlan plan = CommitPlan.of(staged);

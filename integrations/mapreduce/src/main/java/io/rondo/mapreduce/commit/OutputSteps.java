@@ -56,6 +56,7 @@ final class OutputSteps implements Committer {
     @Override
     public void reserve() throws Exception {
         requireUnended();
+        LocalOutputs.refuseForTaskUser(staged.conf());
         notes.write(Notes.JOB, job.getBytes(StandardCharsets.UTF_8));
         try {
             if (place.isPresent()) {
