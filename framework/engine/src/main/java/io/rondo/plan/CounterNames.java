@@ -10,6 +10,9 @@ public final class CounterNames {
     /** The counter of the bytes in these files. */
     public static final String SPILLED_BYTES = "rondo.spilled-bytes";
 
+    /** The counter of the records in those of these files that a sort or a merge has written. */
+    public static final String SPILLED_SORT_RECORDS = "rondo.spilled-sort-records";
+
     /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
     public static final String REJECTED_ROWS = "rondo.rejected-rows";
 

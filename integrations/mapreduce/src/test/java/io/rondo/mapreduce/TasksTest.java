@@ -31,6 +31,7 @@ import org.apache.hadoop.mapreduce.Job;
 import org.apache.hadoop.mapreduce.JobCounter;
 import org.apache.hadoop.mapreduce.Mapper;
 import org.apache.hadoop.mapreduce.Reducer;
+import org.apache.hadoop.mapreduce.TaskCounter;
 import org.apache.hadoop.mapreduce.lib.chain.ChainMapper;
 import org.apache.hadoop.mapreduce.lib.input.FileInputFormat;
 import org.apache.hadoop.mapreduce.lib.input.FileInputFormatCounter;
@@ -134,6 +135,7 @@ class TasksTest {
         assertEquals("For people", counters.findCounter("shown", "plain").getDisplayName());
         assertEquals(33, counters.findCounter(FileInputFormatCounter.BYTES_READ).getValue());
         assertEquals(2, counters.findCounter(JobCounter.TOTAL_LAUNCHED_MAPS).getValue());
+        assertEquals(7, counters.findCounter(TaskCounter.SPILLED_RECORDS).getValue());
     }
 
     static final class FailsTwice extends Fields {

@@ -1,6 +1,7 @@
 package io.rondo.engine.merge;
 
 import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.SegmentSource;
 import io.rondo.engine.segment.SegmentWriter;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -83,10 +84,11 @@ final class MultiPassMerge<K, V> implements AutoCloseable {
             SegmentWriter writer = new SegmentWriter(out);
             writer.begin();
             merge.write(merger, writer);
-            SegmentSource merged = SegmentSource.inFile(file, writer.end(0));
+            MapOutput.Segment segment = writer.end(0);
+            SegmentSource merged = SegmentSource.inFile(file, segment);
             out.flush();
             files.put(merged, file);
-            timer.spilled(merged.length());
+            timer.spilledSorted(segment.length(), segment.records());
             whole = true;
             return merged;
         } finally {

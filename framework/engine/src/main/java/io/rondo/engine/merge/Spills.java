@@ -37,6 +37,10 @@ public final class Spills implements AutoCloseable {
             return segments.stream().mapToLong(MapOutput.Segment::length).sum();
         }
 
+        long records() {
+            return segments.stream().mapToLong(MapOutput.Segment::records).sum();
+        }
+
         SegmentSource source(int partition) {
             MapOutput.Segment segment = segments.get(partition);
             return memory == null ? SegmentSource.inFile(file, segment) : inMemory(memory, segment);
@@ -83,7 +87,7 @@ public final class Spills implements AutoCloseable {
             Spill spill = new Spill(writer.write(out), null, file);
             out.flush();
             whole = true;
-            timer.spilled(spill.length());
+            timer.spilledSorted(spill.length(), spill.records());
             return spill;
         } finally {
             if (!whole) {

@@ -37,6 +37,7 @@ public final class AttemptTimer {
     private long since;
     private long spills;
     private long spilledBytes;
+    private long spilledSortRecords;
 
     public AttemptTimer() {
         this(System::nanoTime);
@@ -83,6 +84,12 @@ public final class AttemptTimer {
         spilledBytes += bytes;
     }
 
+    /** The same for a file of sorted records. */
+    public void spilledSorted(long bytes, long records) {
+        spilled(bytes);
+        spilledSortRecords += records;
+    }
+
     private void lap() {
         long now = nanoTime.getAsLong();
         nanos[current.ordinal()] += now - since;
@@ -95,6 +102,9 @@ public final class AttemptTimer {
         if (spills > 0) {
             counters.put(CounterNames.SPILLS, spills);
             counters.put(CounterNames.SPILLED_BYTES, spilledBytes);
+        }
+        if (spilledSortRecords > 0) {
+            counters.put(CounterNames.SPILLED_SORT_RECORDS, spilledSortRecords);
         }
         for (Work work : Work.values()) {
             long millis = nanos[work.ordinal()] / 1_000_000;

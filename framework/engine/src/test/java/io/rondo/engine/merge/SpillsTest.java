@@ -8,10 +8,13 @@ import io.rondo.engine.resources.AttemptTimer;
 import io.rondo.engine.resources.WorkerMemory;
 import io.rondo.engine.segment.MapOutput;
 import io.rondo.engine.segment.TestSegments;
+import io.rondo.plan.CounterNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +61,19 @@ class SpillsTest {
         assertEquals(merged.stream().sorted().toList(), merged);
         assertTrue(rewritten[0] < 3 * 10L * count, () -> rewritten[0] + " bytes were written to merge " + 10 * count);
         assertEquals(0, TestSegments.files(scratch));
+    }
+
+    @Test
+    void onlyRecordsThatReachAFileCountAsSpilled() throws IOException {
+        AttemptTimer timer = new AttemptTimer();
+        try (Spills spills = new Spills(scratch, memory(15), timer)) {
+            for (int i = 0; i < 3; i++) {
+                addSpill(spills, i, 10);
+            }
+        }
+        Map<String, Long> counters = new HashMap<>();
+        timer.count("map", counters);
+        assertEquals(2, counters.get(CounterNames.SPILLED_SORT_RECORDS));
     }
 
     @Test

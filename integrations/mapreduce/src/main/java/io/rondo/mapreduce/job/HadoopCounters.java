@@ -23,10 +23,19 @@ public final class HadoopCounters {
     private static final char DISPLAY = '|';
     private static final Pattern ESCAPE = Pattern.compile("%(25|5C|72|7C)");
 
-    /** What the engine counts for Hadoop's tasks, which are over before their output is sorted. */
+    /**
+     * What the engine counts for Hadoop's tasks, which are over before their output is sorted. For Hadoop, a map's
+     * output file is a spill too.
+     */
     private static final Map<String, TaskCounter> OF_ENGINE = Map.of(
-            "rondo.map-output-bytes", TaskCounter.MAP_OUTPUT_MATERIALIZED_BYTES,
-            "rondo.reduce-input-bytes", TaskCounter.REDUCE_SHUFFLE_BYTES);
+            "rondo.map-output-bytes",
+            TaskCounter.MAP_OUTPUT_MATERIALIZED_BYTES,
+            "rondo.map-output-records",
+            TaskCounter.SPILLED_RECORDS,
+            CounterNames.SPILLED_SORT_RECORDS,
+            TaskCounter.SPILLED_RECORDS,
+            "rondo.reduce-input-bytes",
+            TaskCounter.REDUCE_SHUFFLE_BYTES);
 
     private HadoopCounters() {}
 

@@ -206,7 +206,7 @@ class StreamingTest {
         try (ProcessCluster cluster =
                 ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings))) {
             engine = Map.of("rondo.cluster", cluster.addresses());
-            assertTrue(same(COUNT_WITH_AWK).lines().contains("the\t3"));
+            trAndAwkCountWordsWithACombiner();
             aPythonScriptFindsItsFilesAndVariablesAndCounts();
         }
     }
