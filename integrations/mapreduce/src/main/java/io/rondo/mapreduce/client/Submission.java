@@ -149,6 +149,7 @@ final class Submission {
         try {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
             CommitPlan.of(job).warning().ifPresent(LOG::warn);
+            TaskVariables.warning(conf).ifPresent(LOG::warn);
             FollowedJob followed =
                     session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
             started = true;
