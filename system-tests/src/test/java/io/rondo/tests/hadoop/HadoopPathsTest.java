@@ -2,6 +2,7 @@ package io.rondo.tests.hadoop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.authority.Authority;
@@ -101,6 +102,11 @@ class HadoopPathsTest {
                 new MiniDFSCluster.Builder(site).numDataNodes(1).build()) {
             hdfs.waitActive();
             assertWritesOnlyItsOutput(job(embedded(), hdfs.getURI() + "/paths"), hdfs.getURI() + "/paths");
+
+            // As a default file system, HDFS refuses local paths as the store does.
+            Path local = new Path(directory.toUri());
+            assertThrows(
+                    IllegalArgumentException.class, () -> hdfs.getFileSystem().exists(local));
         }
     }
 

@@ -8,6 +8,7 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.io.SequenceFile;
 import org.apache.hadoop.util.RunJar;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,7 @@ class HadoopExamplesTest {
     /**
      * {@code @NAME} is a directory. A program's last argument of this kind is its output, and later
      * programs read what Hadoop has written there. After a question mark, the output is random or tells the time.
-     * Left out are sudoku, which runs no job, and dbcount, which needs HSQLDB.
+     * dbcount checks its own result. It gets SQLite, since its own HSQLDB would listen on every address.
      */
     private static final List<String> ALL = List.of(
             "wordcount @text @counts",
@@ -55,19 +57,26 @@ class HadoopExamplesTest {
             "?bbp 1 40 2 @digits",
             "?distbbp -Dpi.job.separation.seconds=0 1000 2 1 m 2 @remote @local",
             "pentomino @solutions -depth 1 -width 3 -height 30",
+            "sudoku ../hadoop/puzzle/file",
+            "?dbcount org.sqlite.JDBC jdbc:sqlite:HERE/views.db?journal_mode=WAL",
             "distcp -m 1 @text @copy");
 
-    /** These look for their output in the default file system, whatever its scheme. On a cluster that is the store. */
+    /**
+     * These look for their output in the default file system, whatever its scheme, so on a cluster of Hadoop too they
+     * fail with local paths. They get relative paths in the store.
+     */
     private static final List<String> IN_DEFAULT_FILE_SYSTEM =
             List.of("wordmean", "wordmedian", "wordstandarddeviation", "bbp", "distbbp", "pentomino");
 
     /** Results, the counters of records that do not depend on a combiner, and the programs' own counters. */
     private static final Pattern COMPARED = Pattern.compile(
-            "(Estimated value|The (mean|median|standard deviation) is).*"
+            "(Estimated value|The (mean|median|standard deviation) is|Found \\d+ solutions).*|(\\d ){4}"
                     + "|\\s+(Map (input|output) records|Reduce (input groups|output records)|CHECKSUM|(Files|Bytes) Copied)=[1-9].*");
 
     @TempDir
     Path directory;
+
+    private FileSystem store;
 
     private record Outcome(List<String> printed, Map<String, List<String>> files) {}
 
@@ -89,8 +98,8 @@ class HadoopExamplesTest {
 
     @Test
     @Tag("process")
-    void wordCountOnACluster() throws Exception {
-        onCluster(ALL.subList(0, 1), false);
+    void wordCountAndWordMeanOnACluster() throws Exception {
+        onCluster(ALL.subList(0, 2), false);
     }
 
     /** The property {@code rondo.examples} chooses programs by a regular expression. */
@@ -104,9 +113,14 @@ class HadoopExamplesTest {
     private void onCluster(List<String> programs, boolean embeddedToo) throws Exception {
         write("text", IntStream.range(0, 200).mapToObj(i -> "w" + i * i % 23 + " word" + i % 7));
         write("numbers", IntStream.range(0, 200).mapToObj(i -> i % 7 + " " + (50 - i * i % 101)));
+        write("puzzle", Stream.of("1 ? ? 4", "? 4 1 ?", "2 ? ? 3", "? 3 2 ?"));
         Settings settings = Settings.of(Map.of("rondo.task-heap", "256m"));
-        try (ProcessCluster cluster =
-                ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings))) {
+        try (ProcessCluster cluster = ProcessCluster.start(
+                        new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
+                FileSystem files =
+                        FileSystem.newInstance(URI.create("rondo://" + cluster.addresses()), new Configuration())) {
+            store = files;
+            store.copyFromLocalFile(path(directory.resolve("hadoop/text")), new org.apache.hadoop.fs.Path("text"));
             List<Way> ways = new ArrayList<>();
             ways.add(new Way("on-cluster", List.of("io.rondo.cli.SubmitCommand", "--cluster", cluster.addresses())));
             if (embeddedToo) {
@@ -142,9 +156,7 @@ class HadoopExamplesTest {
                 System.getProperty("java.class.path")));
         command.addAll(way.command());
         List<String> words = List.of(program.replaceFirst("^\\?", "").split(" "));
-        if (way.command().contains("--cluster") && IN_DEFAULT_FILE_SYSTEM.contains(words.get(0))) {
-            command.add("-Dfs.defaultFS=file:///");
-        }
+        boolean inStore = way.command().contains("--cluster") && IN_DEFAULT_FILE_SYSTEM.contains(words.get(0));
         command.addAll(
                 words.get(0).equals("distcp") // each jar names its main class
                         ? List.of(jarOf("org.apache.hadoop.tools.DistCp"))
@@ -157,9 +169,9 @@ class HadoopExamplesTest {
                 boolean written = word.equals(places.get(places.size() - 1)) || word.equals("@remote");
                 Path place = (written ? own : directory.resolve("hadoop")).resolve(word.substring(1));
                 output = written ? place : output;
-                command.add(word.equals("@local") ? place.toString() : "file:" + place);
+                command.add(word.equals("@local") ? place.toString() : inStore ? word.substring(1) : "file:" + place);
             } else {
-                command.add(word);
+                command.add(word.replace("HERE", own.toString()));
             }
         }
         Path log = own.resolve("log");
@@ -173,8 +185,12 @@ class HadoopExamplesTest {
         } finally {
             process.destroyForcibly();
         }
+        if (inStore && !Files.exists(output)) {
+            store.copyToLocalFile(
+                    false, new org.apache.hadoop.fs.Path(output.getFileName().toString()), path(output), true);
+        }
         if (program.startsWith("?")) {
-            assertFalse(records(output).isEmpty());
+            assertFalse(output != null && records(output).isEmpty());
             return new Outcome(List.of(), Map.of());
         }
         // The local runner also prints the counters of each task.
@@ -182,6 +198,10 @@ class HadoopExamplesTest {
         return new Outcome(
                 printed.lines().filter(COMPARED.asMatchPredicate()).toList(),
                 output == null ? Map.of() : records(output));
+    }
+
+    private static org.apache.hadoop.fs.Path path(Path file) {
+        return new org.apache.hadoop.fs.Path(file.toUri());
     }
 
     private static String jarOf(String name) throws Exception {
@@ -213,8 +233,8 @@ class HadoopExamplesTest {
             return text.lines().toList();
         }
         List<String> records = new ArrayList<>();
-        try (SequenceFile.Reader reader = new SequenceFile.Reader(
-                new Configuration(), SequenceFile.Reader.file(new org.apache.hadoop.fs.Path(file.toUri())))) {
+        try (SequenceFile.Reader reader =
+                new SequenceFile.Reader(new Configuration(), SequenceFile.Reader.file(path(file)))) {
             for (Object key; (key = reader.next((Object) null)) != null; ) {
                 records.add(key + "\t" + reader.getCurrentValue((Object) null));
             }

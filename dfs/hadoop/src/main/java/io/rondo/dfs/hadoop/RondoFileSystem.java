@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.BlockLocation;
@@ -120,6 +121,24 @@ public class RondoFileSystem extends ManagedFileSystem {
     @Override
     protected URI canonicalizeUri(URI given) {
         return ClusterAddresses.first(given);
+    }
+
+    /** Many programs give any path to the default file system, and those that catch the failure print only its text. */
+    @Override
+    protected void checkPath(Path path) {
+        try {
+            super.checkPath(path);
+        } catch (IllegalArgumentException e) {
+            URI given = path.toUri();
+            if (given.getScheme() == null
+                    || given.getScheme().equalsIgnoreCase(SCHEME)
+                    || !getConf().getTrimmed(FS_DEFAULT_NAME_KEY, "").startsWith(SCHEME + ":")) {
+                throw e;
+            }
+            throw new IllegalArgumentException(e.getMessage() + ". The program looks only in the default file system."
+                    + " Give it paths in the store, or set -D " + FS_DEFAULT_NAME_KEY + "=" + given.getScheme() + "://"
+                    + Objects.requireNonNullElse(given.getAuthority(), "/"));
+        }
     }
 
     @Override
