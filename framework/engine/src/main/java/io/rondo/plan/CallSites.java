@@ -6,9 +6,12 @@ import java.util.regex.Pattern;
 
 /** Finds the line of the program that is calling the API. */
 final class CallSites {
-    /** The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)}. */
-    private static final Pattern NOT_PROGRAM =
-            Pattern.compile("(java|io\\.rondo\\.(api|engine))\\..*|io\\.rondo\\.(plan|client)\\.[^.]*");
+    /**
+     * The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)},
+     * and the wrapper of Hadoop's jobs for all their steps.
+     */
+    private static final Pattern NOT_PROGRAM = Pattern.compile(
+            "(java|io\\.rondo\\.(api|engine|mapreduce\\.program))\\..*|io\\.rondo\\.(plan|client)\\.[^.]*");
 
     private CallSites() {}
 

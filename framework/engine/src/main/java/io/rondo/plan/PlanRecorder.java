@@ -191,6 +191,12 @@ final class PlanRecorder implements Plan {
         return step;
     }
 
+    void showAs(Step step, List<Call> calls) {
+        steps.set(
+                step.id(),
+                new Step(step.id(), step.verb(), step.inputs(), step.lookups(), step.action(), step.types(), calls));
+    }
+
     <K, V> Lookup<K, V> lookup(Step table) {
         Lookup<K, V> lookup = binding.lookup(table.id());
         lookups.put(table.id(), lookup);

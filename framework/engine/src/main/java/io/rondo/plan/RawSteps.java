@@ -6,11 +6,13 @@ import io.rondo.api.io.Sink;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.Call;
 import io.rondo.plan.graph.ShuffleFormat;
 import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.shuffle.RawKey;
 import io.rondo.plan.shuffle.RawKeys;
 import io.rondo.plan.shuffle.RawPartition;
+import java.util.List;
 import java.util.Optional;
 
 /** Steps for another framework's tasks, which encode, partition and group their records themselves. Only workers run them. */
@@ -35,6 +37,13 @@ public final class RawSteps {
                 partitions);
         StepTypes types = StepTypes.of(DataType.of(Integer.class), DataType.of(RawPartition.class));
         return new RecordedDataset<>(((RecordedDataset<?, ?>) records).use().gather("shuffle", format, types));
+    }
+
+    /** Shows people these calls in place of the step that has made the records, which wraps their code. */
+    public static <K, V> Dataset<K, V> shownAs(List<Call> calls, Dataset<K, V> records) {
+        Flow flow = ((RecordedDataset<?, ?>) records).use();
+        flow.plan().showAs(flow.step(), calls);
+        return new RecordedDataset<>(flow);
     }
 
     /** Ends a chain of steps at a named output, which is then the only one that the plan needs. */

@@ -18,6 +18,7 @@ import io.rondo.plan.RawSteps;
 import io.rondo.plan.shuffle.RawKey;
 import io.rondo.plan.shuffle.RawPartition;
 import io.rondo.plan.task.WorkerContext;
+import java.util.List;
 import org.apache.hadoop.mapred.JobConf;
 
 /**
@@ -32,10 +33,15 @@ public final class HadoopProgram implements Program {
         HadoopOutput output = new HadoopOutput(job);
         plan.name(JobNames.of(job.id(), conf.getJobName()));
         plan.speculation(output.allowsSpeculation() && wantsSpeculation(conf));
-        Dataset<Void, Integer> splits = plan.read(new StagedSplits(job));
+        Dataset<Void, Integer> splits = RawSteps.shownAs(List.of(), plan.read(new StagedSplits(job)));
+        StepNames names = new StepNames(conf);
         int reducers = conf.getNumReduceTasks();
         RawSteps.writeByName(
-                reducers == 0 ? mapped(job, splits) : reduced(job, splits, reducers), HadoopOutput.NAME, output);
+                reducers == 0
+                        ? RawSteps.shownAs(names.ofMap(), mapped(job, splits))
+                        : reduced(job, splits, reducers, names),
+                HadoopOutput.NAME,
+                output);
     }
 
     /** Rondo has one switch for the whole job, so either of Hadoop's two turns it off. */
@@ -51,14 +57,18 @@ public final class HadoopProgram implements Program {
                 Void.class);
     }
 
-    private static Dataset<Void, Void> reduced(StagedJob job, Dataset<Void, Integer> splits, int reducers) {
+    private static Dataset<Void, Void> reduced(
+            StagedJob job, Dataset<Void, Integer> splits, int reducers, StepNames names) {
         HadoopShuffle shuffle = new HadoopShuffle();
         Mapper<Void, Integer, RawKey, ByteView> map = new WholeTask<>(
                 (index, task, out) -> HadoopTask.map(job, index, task, shuffle.collector(out, memory(job, task))));
         Mapper<Integer, RawPartition, Void, Void> reduce =
                 new WholeTask<>((partition, task, out) -> HadoopTask.reduce(job, task, shuffle.records(partition)));
-        return RawSteps.shuffle(splits.map(map, RawKey.class, ByteView.class), shuffle.keys(), reducers)
-                .map(reduce, Void.class, Void.class);
+        Dataset<RawKey, ByteView> records =
+                RawSteps.shownAs(names.ofMap(), splits.map(map, RawKey.class, ByteView.class));
+        Dataset<Integer, RawPartition> partitions =
+                RawSteps.shownAs(names.ofReduce(), RawSteps.shuffle(records, shuffle.keys(), reducers));
+        return RawSteps.shownAs(names.ofReduce(), partitions.map(reduce, Void.class, Void.class));
     }
 
     /** Workers may differ, and a map that runs again must give the same bytes. So the job's first map decides. */
