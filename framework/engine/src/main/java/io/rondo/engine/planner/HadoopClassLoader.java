@@ -28,6 +28,14 @@ public class HadoopClassLoader extends JobClassLoader {
     private static final List<String> SHARED =
             List.of("org.apache.hadoop.", "io.rondo.", "org.slf4j.", "org.apache.commons.cli.");
 
+    /**
+     * The parts of Hadoop that look for a job's JDBC drivers, Writables and Serializables with their own loader. Each
+     * job gets a copy of them, except for the interface that its records implement.
+     */
+    private static final Pattern COPIED =
+            Pattern.compile("org\\.apache\\.hadoop\\.(mapred(uce)?\\.lib\\.db\\.(?!DBWritable$)"
+                    + "|(mapred|mapreduce\\.lib)\\.join\\.|io\\.serializer\\.JavaSerialization).*");
+
     private static final Pattern HADOOPS_RESOURCE = Pattern.compile(
             "(core|hdfs|mapred|yarn)-default\\.xml|\\w+-version-info\\.properties|org/apache/hadoop/.*");
 
@@ -52,6 +60,26 @@ public class HadoopClassLoader extends JobClassLoader {
             throws IOException {
         HadoopJars jars = HadoopJars.open(jobJars, libraries);
         return new HadoopClassLoader(jars.urls(), engine, jars);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!COPIED.matcher(name).matches()) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> type = super.loadClass(name, resolve);
+            return type.getClassLoader() == this ? type : copyOf(type);
+        }
+    }
+
+    private Class<?> copyOf(Class<?> type) throws ClassNotFoundException {
+        try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            byte[] code = in.readAllBytes();
+            return defineClass(type.getName(), code, 0, code.length, type.getProtectionDomain());
+        } catch (IOException e) {
+            throw new ClassNotFoundException(type.getName(), e);
+        }
     }
 
     /** Another Hadoop's defaults would name classes that are gone, and lack those that are needed. */

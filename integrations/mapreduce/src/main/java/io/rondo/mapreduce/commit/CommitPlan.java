@@ -96,7 +96,8 @@ public final class CommitPlan {
         } else {
             warn("its committer " + committer.getClass().getName() + " decides where and when it is written");
         }
-        boolean database = DBOutputFormat.class.isAssignableFrom(format);
+        boolean database = Stream.<Class<?>>iterate(format, type -> type != null, Class::getSuperclass)
+                .anyMatch(type -> type.getName().equals(DBOutputFormat.class.getName())); // a job has its own copy
         if (database || !isHidden() && !allowsSpeculation() && warning().isEmpty()) {
             warn("each task writes its part by itself, through " + format.getName());
         }
