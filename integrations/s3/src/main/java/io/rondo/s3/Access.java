@@ -12,7 +12,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  *
  * @param endpoint empty for Amazon's own service
  * @param region empty if none is configured
- * @param credentials asked before each request, so it can renew them
+ * @param credentials asked before each signature, so it can renew them
  */
 record Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsProvider credentials) {
     /** Buckets with equal answers share a client. It is called for each use of a path, so it must keep its answers. */

@@ -2,6 +2,7 @@ package io.rondo.s3;
 
 import java.io.IOException;
 import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.EncodingType;
@@ -21,7 +22,11 @@ record ClientReads(S3Client client) implements Reads {
     public Body get(Location object, String range, String ifMatch) {
         var body = client.getObject(request ->
                 request.bucket(object.bucket()).key(object.key()).range(range).ifMatch(ifMatch));
-        return new Body(body.response().sdkHttpResponse(), AbortableInputStream.create(body, body));
+        SdkHttpResponse response = body.response().sdkHttpResponse();
+        return new Body(
+                response.statusCode(),
+                name -> response.firstMatchingHeader(name).orElse(null),
+                AbortableInputStream.create(body, body));
     }
 
     @Override

@@ -9,15 +9,24 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicHeader;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.AbortableInputStream;
-import software.amazon.awssdk.http.HttpExecuteRequest;
-import software.amazon.awssdk.http.HttpExecuteResponse;
-import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.protocols.query.unmarshall.XmlDomParser;
@@ -26,28 +35,65 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /**
- * Reads from a known endpoint with the SDK's signer and HTTP client alone. Its client for S3 takes most of a second to
- * start, and for each request more time than a megabyte of the answer.
+ * Reads from a known endpoint with the SDK's signer and plain {@link Connections}. The SDK's client takes most of a
+ * second to start, and for each request more time than several megabytes of the answer. Thread-safe.
  */
 final class DirectReads implements Reads {
     private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
     private static final int LONGEST_ERROR = 64 << 10;
+    private static final int MOST_SIGNATURES = 256;
 
     private final Access access;
-    private final SdkHttpClient http;
     private final URI endpoint;
     private final String region;
+    private final Connections connections;
 
-    DirectReads(Access access, SdkHttpClient http) {
+    /** By object. A signature need not cover the range, so all reads within a second share one. */
+    private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
+
+    private record Signature(long second, Signed request) {}
+
+    private record Signed(String method, String target, List<Header> headers) {
+        ClassicHttpRequest toHttp() {
+            ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, target);
+            for (Header header : headers) {
+                request.addHeader(header);
+            }
+            return request;
+        }
+    }
+
+    private DirectReads(Access access) {
         this.access = access;
-        this.http = http;
         this.endpoint = access.endpoint().orElseThrow();
         this.region = access.region().filter(name -> !name.equals("aws-global")).orElse("us-east-1");
+        this.connections = Connections.to(endpoint);
+    }
+
+    /** Empty for Amazon's own service, and for an endpoint behind a proxy. */
+    static Optional<Reads> of(Access access) {
+        return access.endpoint().isPresent() && !isBehindProxy(access.endpoint().get())
+                ? Optional.of(new DirectReads(access))
+                : Optional.empty();
+    }
+
+    /** By the settings that the SDK's client follows. */
+    private static boolean isBehindProxy(URI endpoint) {
+        ProxyConfiguration proxy = ProxyConfiguration.builder().build();
+        String host = endpoint.getHost().toLowerCase(Locale.ROOT);
+        return proxy.host() != null && proxy.nonProxyHosts().stream().noneMatch(host::matches);
     }
 
     /** Amazon reserves suffixes such as {@code --x-s3} for kinds of buckets that are addressed and signed in other ways. */
-    static boolean canReach(Access access, String bucket) {
-        return access.endpoint().isPresent() && !(bucket.contains("--") && bucket.endsWith("-s3"));
+    static boolean canName(String bucket) {
+        return !(bucket.contains("--") && bucket.endsWith("-s3"));
+    }
+
+    /** Loads the classes that a request needs. It sends nothing, and asks for no key. */
+    static void warmUp(Access access, Location location) {
+        DirectReads reads = new DirectReads(access);
+        reads.sign(reads.request(SdkHttpMethod.GET, location), AwsBasicCredentials.create("none", "none"))
+                .toHttp();
     }
 
     @Override
@@ -66,12 +112,12 @@ final class DirectReads implements Reads {
 
     @Override
     public Body get(Location object, String range, String ifMatch) throws IOException {
-        SdkHttpRequest.Builder request = request(SdkHttpMethod.GET, object);
+        ClassicHttpRequest request = signedGet(object).toHttp();
         if (range != null) {
-            request.putHeader("Range", range);
+            request.addHeader("Range", range);
         }
         if (ifMatch != null) {
-            request.putHeader("If-Match", ifMatch);
+            request.addHeader("If-Match", ifMatch);
         }
         return send(request);
     }
@@ -135,20 +181,33 @@ final class DirectReads implements Reads {
     private SdkHttpRequest.Builder request(SdkHttpMethod method, Location location) {
         String bucket = SdkHttpUtils.appendUri(endpoint.getRawPath(), location.bucket());
         String key = location.key();
+        boolean usualPort = SdkHttpUtils.isUsingStandardPort(endpoint.getScheme(), endpoint.getPort());
         return SdkHttpRequest.builder()
                 .method(method)
                 .protocol(endpoint.getScheme())
                 .host(endpoint.getHost())
                 .port(endpoint.getPort())
                 .encodedPath(key.isEmpty() ? bucket : bucket + "/" + SdkHttpUtils.urlEncodeIgnoreSlashes(key))
+                .putHeader("Host", usualPort ? endpoint.getHost() : endpoint.getRawAuthority())
                 .putHeader("User-Agent", "rondo");
     }
 
-    private Body send(SdkHttpRequest.Builder request) throws IOException {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException();
+    private Signed signedGet(Location object) {
+        long second = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
+        String name = object.toString();
+        Signature known = signatures.get(name);
+        if (known == null || known.second != second) {
+            if (signatures.size() >= MOST_SIGNATURES) {
+                signatures.clear();
+            }
+            known = new Signature(second, sign(request(SdkHttpMethod.GET, object), access.key()));
+            signatures.put(name, known);
         }
-        SdkHttpRequest signed = SIGNER.sign(SignRequest.builder(access.key())
+        return known.request;
+    }
+
+    private Signed sign(SdkHttpRequest.Builder request, AwsCredentials key) {
+        SdkHttpRequest signed = SIGNER.sign(SignRequest.builder(key)
                         .request(request.build())
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
                         .putProperty(AwsV4HttpSigner.REGION_NAME, region)
@@ -157,12 +216,24 @@ final class DirectReads implements Reads {
                         .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, false)
                         .build())
                 .request();
-        HttpExecuteResponse response = http.prepareRequest(
-                        HttpExecuteRequest.builder().request(signed).build())
-                .call();
-        Body answer =
-                new Body(response.httpResponse(), response.responseBody().orElseGet(AbortableInputStream::createEmpty));
-        if (!answer.response().isSuccessful()) {
+        List<Header> headers = new ArrayList<>();
+        signed.forEachHeader((name, values) -> headers.add(new BasicHeader(name, String.join(",", values))));
+        String path =
+                signed.encodedPath().replace("//", "/%2F"); // as the SDK's client does, since relays merge slashes
+        String query = signed.encodedQueryParameters().map(text -> "?" + text).orElse("");
+        return new Signed(signed.method().name(), path + query, headers);
+    }
+
+    private Body send(SdkHttpRequest.Builder request) throws IOException {
+        return send(sign(request, access.key()).toHttp());
+    }
+
+    private Body send(ClassicHttpRequest request) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+        Body answer = connections.send(request);
+        if (answer.status() / 100 != 2) {
             throw refusal(answer);
         }
         return answer;
@@ -179,12 +250,18 @@ final class DirectReads implements Reads {
         } catch (SdkClientException notXml) {
             error = XmlElement.empty();
         }
+        SdkHttpResponse.Builder response = SdkHttpResponse.builder().statusCode(answer.status());
+        for (String name : Refusals.HEADERS) {
+            if (answer.header(name) != null) {
+                response.putHeader(name, answer.header(name));
+            }
+        }
         return S3Exception.builder()
-                .statusCode(answer.response().statusCode())
+                .statusCode(answer.status())
                 .awsErrorDetails(AwsErrorDetails.builder()
                         .errorCode(text(error, "Code"))
                         .errorMessage(text(error, "Message"))
-                        .sdkHttpResponse(answer.response())
+                        .sdkHttpResponse(response.build())
                         .build())
                 .build();
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.Future;
 final class Piece {
     private static final ExecutorService THREADS = Executors.newCachedThreadPool(new DaemonThreads("bucket-read"));
 
-    /** Fills the first {@code length} bytes of {@code target}. Thread-safe. */
+    /** Fills {@code target}. Thread-safe. */
     interface Source {
-        void read(long position, byte[] target, int length) throws IOException;
+        void read(long position, Blocks target) throws IOException;
     }
 
     final long start;
@@ -27,10 +27,11 @@ final class Piece {
     /** How far its most urgent range has been read when it is needed, from 0 to 1. */
     double due = 1;
 
-    private Future<byte[]> bytes;
+    /** Both null unless it is held. */
+    private Future<?> request;
 
-    /** Null until they have been waited for. */
-    private byte[] arrived;
+    private Blocks blocks;
+    private boolean arrived;
 
     Piece(long start, long end) {
         this.start = start;
@@ -46,29 +47,37 @@ final class Piece {
     }
 
     boolean isOnItsWay() {
-        return bytes != null && !bytes.isDone();
+        return request != null && !request.isDone();
     }
 
-    void fetch(Source source, SpareArrays arrays) {
-        bytes = THREADS.submit(() -> {
-            byte[] target = arrays.take(length());
-            source.read(start, target, length());
-            return target;
+    void fetch(Source source) {
+        Blocks target = new Blocks(length());
+        blocks = target;
+        request = THREADS.submit(() -> {
+            if (target.join()) { // a cancelled request may go on writing for a while
+                try {
+                    source.read(start, target);
+                } finally {
+                    target.leave();
+                }
+            }
+            return null;
         });
     }
 
-    /** Waits for the bytes, with which the array begins, and throws what their request has thrown. */
-    byte[] bytes() throws IOException {
-        if (arrived == null) {
-            arrived = await();
+    /** Waits for the bytes, and throws what their request has thrown. */
+    Blocks bytes() throws IOException {
+        if (!arrived) {
+            await();
+            arrived = true;
         }
-        return arrived;
+        return blocks;
     }
 
-    private byte[] await() throws IOException {
+    private void await() throws IOException {
         BoundedWait wait = new BoundedWait();
         try (wait) {
-            return bytes.get();
+            request.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for a bucket");
@@ -83,12 +92,11 @@ final class Piece {
     }
 
     /** Gives up the bytes. They can be fetched again. */
-    void free(SpareArrays arrays) {
-        bytes.cancel(true);
-        bytes = null;
-        if (arrived != null) { // else its request may still write to the array
-            arrays.giveBack(arrived);
-            arrived = null;
-        }
+    void free() {
+        request.cancel(true);
+        blocks.leave();
+        request = null;
+        blocks = null;
+        arrived = false;
     }
 }

@@ -4,6 +4,7 @@ import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,8 +22,6 @@ final class ReadAheadFile implements InputFile {
                     32 << 20,
                     Runtime.getRuntime().maxMemory()
                             / (8L * Runtime.getRuntime().availableProcessors())));
-
-    private static final SpareArrays ARRAYS = new SpareArrays(USUAL_MEMORY);
 
     private static final int REQUESTS_AT_ONCE = 16;
     private static final int LARGEST_PIECES_HELD = 8;
@@ -62,7 +61,7 @@ final class ReadAheadFile implements InputFile {
         this.length = length;
         this.slice = slice;
         this.memory = memory;
-        this.largestPiece = (int) (memory / LARGEST_PIECES_HELD) - SpareArrays.HEADER;
+        this.largestPiece = (int) (memory / LARGEST_PIECES_HELD);
     }
 
     @Override
@@ -72,10 +71,13 @@ final class ReadAheadFile implements InputFile {
 
     @Override
     public void willRead(List<ByteRange> ranges) {
-        List<ByteRange> within = ranges.stream()
-                .map(range -> new ByteRange(Math.max(0, range.start()), Math.min(length, range.end())))
-                .filter(range -> range.start() < range.end())
-                .toList();
+        List<ByteRange> within = new ArrayList<>();
+        for (ByteRange range : ranges) {
+            var cut = new ByteRange(Math.max(0, range.start()), Math.min(length, range.end()));
+            if (cut.start() < cut.end()) {
+                within.add(cut);
+            }
+        }
         if (!hinted) {
             dropPlansBefore(null);
             hinted = true;
@@ -100,15 +102,15 @@ final class ReadAheadFile implements InputFile {
             fetchAhead();
         }
         int copied = (int) Math.min(count, piece.end - position);
-        System.arraycopy(bytesOf(piece), (int) (position - piece.start), target, offset, copied);
+        bytesOf(piece).copy((int) (position - piece.start), target, offset, copied);
         bytesRead += copied;
         if (plan != null) {
-            plan.read(piece, position, copied).forEach(this::free);
+            free(plan.read(piece, position, copied));
         }
         return copied;
     }
 
-    private byte[] bytesOf(Piece piece) throws IOException {
+    private Blocks bytesOf(Piece piece) throws IOException {
         try {
             return piece.bytes();
         } catch (IOException | RuntimeException e) {
@@ -150,7 +152,7 @@ final class ReadAheadFile implements InputFile {
     @SuppressWarnings("ReferenceEquality")
     private void dropPlansBefore(ReadPlan plan) {
         while (!plans.isEmpty() && plans.peek() != plan) {
-            plans.remove().remaining().forEach(this::free);
+            free(plans.remove().remaining());
         }
     }
 
@@ -173,16 +175,20 @@ final class ReadAheadFile implements InputFile {
                 free(held.iterator().next());
             }
             heldBytes += piece.length();
-            piece.fetch(source, ARRAYS);
+            piece.fetch(source);
         }
         held.add(piece);
     }
 
     private void fetchAhead() {
         long room = hinted ? memory : Math.min(memory, LEAD * bytesRead);
-        long requests = held.stream().filter(Piece::isOnItsWay).count();
         ReadPlan current = plans.peek();
-        long early = held.stream().filter(piece -> !current.has(piece)).count();
+        int requests = 0;
+        int early = 0;
+        for (Piece piece : held) {
+            requests += piece.isOnItsWay() ? 1 : 0;
+            early += current.has(piece) ? 0 : 1;
+        }
         for (ReadPlan plan : plans) {
             for (Piece next = plan.next(); next != null; next = plan.next()) {
                 if (!isCovered(next)) {
@@ -202,13 +208,24 @@ final class ReadAheadFile implements InputFile {
 
     /** A small file has come whole with its footer. */
     private boolean isCovered(Piece piece) {
-        return held.stream().anyMatch(other -> other.covers(piece.start, piece.end));
+        for (Piece other : held) {
+            if (other.covers(piece.start, piece.end)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void free(Iterable<Piece> pieces) {
+        for (Piece piece : pieces) {
+            free(piece);
+        }
     }
 
     private void free(Piece piece) {
         if (held.remove(piece)) {
             heldBytes -= piece.length();
-            piece.free(ARRAYS);
+            piece.free();
         }
     }
 
@@ -219,6 +236,6 @@ final class ReadAheadFile implements InputFile {
     @Override
     public void close() {
         plans.clear();
-        List.copyOf(held).forEach(this::free);
+        free(List.copyOf(held));
     }
 }

@@ -4,8 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import software.amazon.awssdk.http.AbortableInputStream;
-import software.amazon.awssdk.http.SdkHttpResponse;
 
 /** The requests that an input needs. Each is sent once, and a server's error is thrown as the SDK's S3Exception. */
 interface Reads {
@@ -20,11 +20,11 @@ interface Reads {
     /** The ETag and the time may be null. */
     record Item(String key, long size, String eTag, Instant modified) {}
 
-    /** Closing reads the rest of the bytes, unless they were aborted. */
-    record Body(SdkHttpResponse response, AbortableInputStream bytes) implements Closeable {
+    /** Closing may read the rest of the bytes, unless they were aborted. */
+    record Body(int status, UnaryOperator<String> headers, AbortableInputStream bytes) implements Closeable {
         /** Null if it is missing. */
         String header(String name) {
-            return response.firstMatchingHeader(name).orElse(null);
+            return headers.apply(name);
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,12 @@ final class Refusals {
             "OperationAborted",
             "ConditionalRequestConflict");
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([\\w-]+)'");
+
+    private static final String DATE = "Date";
+    private static final String BUCKET_REGION = "x-amz-bucket-region";
+
+    /** Those of an answer that its wording needs. */
+    static final List<String> HEADERS = List.of(DATE, BUCKET_REGION);
 
     private Refusals() {}
 
@@ -99,7 +106,7 @@ final class Refusals {
             return RondoException.user(
                     "bucket-clock-skew",
                     start + "this machine's clock is too far from that of " + server
-                            + header(e, "Date")
+                            + header(e, DATE)
                                     .map(date -> ", where it is " + date)
                                     .orElse("")
                             + ". Set the clock.");
@@ -138,7 +145,7 @@ final class Refusals {
     }
 
     private static Optional<String> rightRegion(S3Exception e) {
-        return header(e, "x-amz-bucket-region")
+        return header(e, BUCKET_REGION)
                 .or(() -> EXPECTED_REGION
                         .matcher(String.valueOf(e.getMessage()))
                         .results()

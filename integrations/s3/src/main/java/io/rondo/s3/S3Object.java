@@ -61,10 +61,10 @@ final class S3Object {
                         + " Remove it, or choose another directory.");
     }
 
-    /** Fills the first {@code length} bytes of {@code target}, or throws if the object has lost that identity. */
-    void read(String identity, long position, byte[] target, int length) throws IOException {
-        RangeRead range = new RangeRead(identity, position, target, length);
-        while (range.filled < length) {
+    /** Fills {@code target}, or throws if the object has lost that identity. */
+    void read(String identity, long position, Blocks target) throws IOException {
+        RangeRead range = new RangeRead(identity, position, target);
+        while (target.missing() > 0) {
             if (!server.insistOnReading(location, range::advance)) {
                 throw new IOException("the input " + location + " was replaced after the job was submitted");
             }
@@ -75,27 +75,24 @@ final class S3Object {
     private final class RangeRead {
         private final String identity;
         private final long start;
-        private final byte[] target;
-        private final int length;
-        private int filled;
+        private final Blocks target;
 
-        RangeRead(String identity, long start, byte[] target, int length) {
+        RangeRead(String identity, long start, Blocks target) {
             this.identity = identity;
             this.start = start;
             this.target = target;
-            this.length = length;
         }
 
         /** Gets at least one more byte. Returns false if the object was replaced or deleted. */
         boolean advance(Reads reads) throws IOException {
-            int before = filled;
-            long from = start + filled;
-            String range = "bytes=" + from + "-" + (start + length - 1);
+            int before = target.filled();
+            long from = start + before;
+            String range = "bytes=" + from + "-" + (from + target.missing() - 1);
             try (Reads.Body body = reads.get(location, range, identity.isEmpty() ? null : ETags.quoted(identity))) {
                 try {
                     return copy(body, from);
                 } finally {
-                    if (filled < length) {
+                    if (target.missing() > 0) {
                         body.bytes().abort(); // closing would read the rest
                     }
                 }
@@ -106,7 +103,7 @@ final class S3Object {
                 }
                 throw e;
             } catch (IOException e) {
-                if (filled == before) {
+                if (target.filled() == before) {
                     throw e;
                 }
                 return true;
@@ -124,15 +121,13 @@ final class S3Object {
             if (!asked) {
                 throw new IOException("an answer that is not the range that was asked for");
             }
-            while (filled < length) {
+            while (target.missing() > 0) {
                 if (Thread.currentThread().isInterrupted()) { // which a socket does not notice
                     throw new InterruptedIOException();
                 }
-                int read = body.bytes().read(target, filled, length - filled);
-                if (read < 0) {
+                if (!target.fillFrom(body.bytes())) {
                     throw new EOFException("an answer that ends early");
                 }
-                filled += read;
             }
             return true;
         }

@@ -48,7 +48,13 @@ public class S3Storage implements BucketStorage {
 
     @Override
     public void warmUp(String uri) {
-        SharedHttpClient.warmUp(access.to(Location.of(uri, access).bucket()));
+        Location location = Location.of(uri, access);
+        Access to = access.to(location.bucket());
+        if (to.endpoint().isPresent()) {
+            DirectReads.warmUp(to, location);
+        } else {
+            SharedHttpClient.warmUp(to);
+        }
     }
 
     @Override
@@ -91,7 +97,7 @@ public class S3Storage implements BucketStorage {
                 : new Entry(uri, false, slice.fileLength(), slice.identity());
         S3Object object = object(uri);
         return new ReadAheadFile(
-                (position, target, length) -> object.read(file.identity(), position, target, length),
+                (position, target) -> object.read(file.identity(), position, target),
                 file.length(),
                 new ByteRange(slice.start(), slice.start() + slice.length()));
     }

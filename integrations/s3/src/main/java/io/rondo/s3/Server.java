@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -32,7 +32,7 @@ final class Server {
     }
 
     private final Access access;
-    private final SdkHttpClient http;
+    private final Optional<Reads> direct;
     private final Lazy<S3Client> client = new Lazy<>(this::newClient);
     private volatile boolean hasAnswered;
 
@@ -42,18 +42,18 @@ final class Server {
 
     private Server(Access access) {
         this.access = access;
-        this.http = SharedHttpClient.to(access);
+        this.direct = DirectReads.of(access);
     }
 
     private Reads reads(Location location) {
-        return DirectReads.canReach(access, location.bucket())
-                ? new DirectReads(access, http)
+        return direct.isPresent() && DirectReads.canName(location.bucket())
+                ? direct.get()
                 : new ClientReads(client.getValue());
     }
 
     private S3Client newClient() {
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(http)
+                .httpClient(SharedHttpClient.to(access))
                 .credentialsProvider(access::key)
                 .region(access.region().map(Region::of).orElse(Region.US_EAST_1))
                 .crossRegionAccessEnabled(isAmazon() && access.region().isEmpty())

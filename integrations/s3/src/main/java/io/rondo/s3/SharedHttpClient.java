@@ -2,7 +2,6 @@ package io.rondo.s3;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
@@ -12,7 +11,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.utils.Lazy;
 
-/** The connections of all servers. They are set up while the caller prepares its first request. */
+/** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
     private static final Map<Boolean, SharedHttpClient> BY_USE_OF_TLS = new ConcurrentHashMap<>();
 
@@ -39,8 +38,8 @@ final class SharedHttpClient implements SdkHttpClient {
     private static SdkHttpClient newClient(Access access) {
         Apache5HttpClient.Builder builder = Apache5HttpClient.builder()
                 .maxConnections(512)
-                .connectionTimeout(Duration.ofSeconds(5))
-                .socketTimeout(Duration.ofSeconds(30));
+                .connectionTimeout(Connections.CONNECT_TIMEOUT)
+                .socketTimeout(Connections.READ_TIMEOUT);
         if (!usesTls(access)) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
             builder.tlsSocketStrategy((socket, host, port, attachment, context) ->
                     DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,7 +161,25 @@ class DirectReadsTest {
     }
 
     @Test
+    void anEndpointBehindAProxyIsLeftToTheClient() {
+        Access access = new Access(Optional.of(proxy.endpoint()), Optional.of(ObjectServer.REGION), () -> KEY);
+        Properties before = (Properties) System.getProperties().clone();
+        try {
+            System.setProperty("http.proxyHost", proxy.endpoint().getHost());
+            System.setProperty(
+                    "http.proxyPort", Integer.toString(proxy.endpoint().getPort()));
+            System.setProperty("http.nonProxyHosts", "other");
+            assertFalse(DirectReads.of(access).isPresent());
+            System.setProperty("http.nonProxyHosts", "other|127.*");
+            assertTrue(DirectReads.of(access).isPresent());
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    @Test
     void amazonsOwnServiceIsLeftToTheClient() {
-        assertFalse(DirectReads.canReach(new Access(Optional.empty(), Optional.of("eu-west-1"), () -> KEY), "bucket"));
+        assertFalse(DirectReads.of(new Access(Optional.empty(), Optional.of("eu-west-1"), () -> KEY))
+                .isPresent());
     }
 }

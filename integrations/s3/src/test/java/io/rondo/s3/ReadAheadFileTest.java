@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.ByteRange;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -27,14 +28,18 @@ class ReadAheadFileTest {
     }
 
     private ReadAheadFile open(long start, long end) {
-        Piece.Source source = (position, target, length) -> {
+        Piece.Source source = (position, target) -> {
             if (failing.get()) {
                 throw new IOException("broken");
             }
             requests.incrementAndGet();
-            fetched.addAndGet(length);
-            for (int i = 0; i < length; i++) {
-                target[i] = at(position + i);
+            fetched.addAndGet(target.missing());
+            byte[] bytes = new byte[target.missing()];
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = at(position + i);
+            }
+            for (var in = new ByteArrayInputStream(bytes); in.available() > 0; ) {
+                target.fillFrom(in);
             }
         };
         return new ReadAheadFile(source, LENGTH, new ByteRange(start, end), MEMORY);
