@@ -5,7 +5,7 @@
 
 set -euo pipefail
 root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
-installed='' jars=$root/.rondo archive=''
+installed='' jars=$root/.rondo archive='' preloaded=''
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
@@ -149,7 +149,7 @@ copy_jars() { # a module's target, directory, two directories whose jars are lef
 # data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
 # so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
 archive_classes() {
-  local key directory=$root/.rondo
+  local key directory=$root/.rondo${preloaded:+/with-$preloaded}
   key=$(class_archive_key)
   use_class_archive "$directory" "$key" && return 0
   if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
@@ -174,12 +174,15 @@ is_writable() { # directory, which is made if it is missing
 # The JVM compares only the sizes and times of jars, and those of all installations have the same time. It takes them in the order of
 # their directory.
 class_archive_key() {
+  local name
   {
     printf '%s\n' "$root"
     date -r "$java" +%s
     if [ -n "$installed" ]; then
-      LC_ALL=C ls -f "$jars/engine"
-      cksum "$jars"/engine/rondo-*.jar | LC_ALL=C sort
+      for name in engine $preloaded; do
+        LC_ALL=C ls -f "$jars/$name"
+        cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort
+      done
     else
       date -r "$jars/engine/stamp" +%s
     fi
@@ -206,7 +209,7 @@ archive_flags() {
 }
 
 make_class_archive() { # directory
-  local work version name=classes.jsa trained="$jars/engine/*"
+  local work version name=classes.jsa trained=$classpath
   version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
   [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
   printf 'Preparing a quick start at this place, once...\n' >&2
@@ -349,11 +352,20 @@ prepare() {
     if [ -f "$root/$descriptor" ]; then modules=$modules,${descriptor%/*}; fi
   done
   build engine "$modules"
-  archive_classes
   classpath="$jars/engine/*"
+  if [ -n "$preloaded" ]; then add_to_classpath "$preloaded"; fi
+  archive_classes
 }
 
-# For a command whose main class is in an integration.
+# Called before prepare, for a job that is sure to need an integration. An archive saves little on classes that are not on the class
+# path, so these jars go there, and get a second archive. That is only worth making where it lasts, and where the first needs no copies.
+preload() { # integration
+  if [[ $jars != *[!A-Za-z0-9/._-]* ]] && [[ -z $installed || -d $jars/$1 ]] && is_writable "$root/.rondo/with-$1"; then
+    preloaded=$1
+  fi
+}
+
+# For a command whose main class is in an integration, or that preloads one.
 add_to_classpath() { # integration
   classpath="$classpath:$jars/$1/*" # behind, so that the archive of classes still holds
 }

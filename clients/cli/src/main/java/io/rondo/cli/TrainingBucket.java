@@ -2,6 +2,7 @@ package io.rondo.cli;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -15,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -65,6 +67,7 @@ final class TrainingBucket {
         for (Entry entry : bucket.listTree(root + "/in")) {
             bucket.stat(entry.uri());
             try (InputFile file = bucket.open(bucket.blocks(entry).get(0))) {
+                file.willRead(List.of(new ByteRange(0, 1)));
                 file.read(0, new byte[1], 0, 1);
             }
         }

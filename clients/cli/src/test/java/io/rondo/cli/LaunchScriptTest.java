@@ -69,6 +69,27 @@ class LaunchScriptTest {
         assertEquals(200, heap()); // half of it, since the JVM needs memory besides its heap
     }
 
+    @Test
+    void aPreloadedIntegrationIsOnTheClassPathAndHasAnArchiveOfItsOwn() throws Exception {
+        write("lib/s3/rondo-s3.jar", "");
+        write("lib/engine/rondo-engine.jar", "");
+        Process bash = bash("JAVA_HOME='" + System.getProperty("java.home") + "'; " + """
+                root=$1 jars=$1/lib installed=1
+                make_class_archive() { : >"$1/classes.jsa"; }
+                show() { prepare; echo "${classpath//"$root"/} ${archive#"$root"}"; }
+                (preload missing; show)
+                (preload s3; show)
+                show
+                """);
+        assertEquals(
+                List.of(
+                        "/lib/engine/* /.rondo/classes.jsa",
+                        "/lib/engine/*:/lib/s3/* /.rondo/with-s3/classes.jsa",
+                        "/lib/engine/* /.rondo/classes.jsa"),
+                bash.inputReader().lines().toList());
+        assertEquals(0, bash.waitFor());
+    }
+
     /** The lock is released when its holder is killed. */
     @Test
     void aCommandContinuesWhenTheBuildItWaitsForIsKilled() throws Exception {
