@@ -14,11 +14,17 @@ final class Blocks {
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int BLOCKS_MADE_AT_ONCE = 32;
 
+    /** Containers leave little room beside the heap. More blocks, as when files are never closed, come from the heap. */
+    private static final long MOST_DIRECT_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
     /** The last used first, since the processor may still have it. Guarded by itself. */
     private static final Deque<ByteBuffer> SPARE = new ArrayDeque<>();
 
     /** As long as the most that one read of a socket returns. */
     private static final ThreadLocal<byte[]> TRANSFER = ThreadLocal.withInitial(() -> new byte[128 << 10]);
+
+    /** Guarded by {@link #SPARE}. */
+    private static long directBytes;
 
     private final ByteBuffer[] blocks;
     private final int length;
@@ -28,20 +34,23 @@ final class Blocks {
     Blocks(int length) {
         this.length = length;
         this.blocks = new ByteBuffer[(length + BLOCK_BYTES - 1) / BLOCK_BYTES];
-        synchronized (SPARE) {
-            for (int i = 0; i < blocks.length; i++) {
-                if (SPARE.isEmpty()) {
-                    makeSpares();
-                }
-                blocks[i] = SPARE.pop();
-            }
+        for (int i = 0; i < blocks.length; i++) {
+            ByteBuffer spare = takeSpare();
+            blocks[i] = spare != null ? spare : ByteBuffer.allocate(BLOCK_BYTES);
         }
     }
 
-    private static void makeSpares() {
-        ByteBuffer slab = ByteBuffer.allocateDirect(BLOCKS_MADE_AT_ONCE * BLOCK_BYTES);
-        for (int start = 0; start < slab.capacity(); start += BLOCK_BYTES) {
-            SPARE.add(slab.slice(start, BLOCK_BYTES));
+    /** Null if all are in use. */
+    private static ByteBuffer takeSpare() {
+        synchronized (SPARE) {
+            if (SPARE.isEmpty() && directBytes < MOST_DIRECT_BYTES) {
+                ByteBuffer slab = ByteBuffer.allocateDirect(BLOCKS_MADE_AT_ONCE * BLOCK_BYTES);
+                directBytes += slab.capacity();
+                for (int start = 0; start < slab.capacity(); start += BLOCK_BYTES) {
+                    SPARE.add(slab.slice(start, BLOCK_BYTES));
+                }
+            }
+            return SPARE.poll();
         }
     }
 
@@ -89,7 +98,9 @@ final class Blocks {
         if (--users == 0) {
             synchronized (SPARE) {
                 for (ByteBuffer block : blocks) {
-                    SPARE.push(block);
+                    if (block.isDirect()) {
+                        SPARE.push(block);
+                    }
                 }
             }
         }

@@ -2,12 +2,14 @@ package io.rondo.s3;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -109,12 +111,11 @@ final class Connections {
     private DefaultBHttpClientConnection connect() throws IOException {
         boolean secure = endpoint.getScheme().equalsIgnoreCase("https");
         int port = endpoint.getPort() >= 0 ? endpoint.getPort() : secure ? 443 : 80;
-        var connection = new DefaultBHttpClientConnection(LIMITS);
-        Socket socket = new Socket();
+        Socket socket = firstThatAccepts(List.of(InetAddress.getAllByName(endpoint.getHost())), port);
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) READ_TIMEOUT.toMillis());
-            socket.connect(new InetSocketAddress(endpoint.getHost(), port), (int) CONNECT_TIMEOUT.toMillis());
+            var connection = new DefaultBHttpClientConnection(LIMITS);
             if (secure) {
                 connection.bind(handshake(socket), socket);
             } else {
@@ -124,6 +125,22 @@ final class Connections {
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
+        }
+    }
+
+    /** A name may stand for several servers, or for an address of each family. */
+    static Socket firstThatAccepts(List<InetAddress> addresses, int port) throws IOException {
+        for (int i = 0; ; i++) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(addresses.get(i), port), (int) CONNECT_TIMEOUT.toMillis());
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                if (i == addresses.size() - 1) {
+                    throw e;
+                }
+            }
         }
     }
 

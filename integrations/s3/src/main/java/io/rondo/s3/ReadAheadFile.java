@@ -3,6 +3,7 @@ package io.rondo.s3;
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -50,6 +51,7 @@ final class ReadAheadFile implements InputFile {
 
     private long heldBytes;
     private boolean hinted;
+    private boolean closed;
     private long bytesRead;
 
     ReadAheadFile(Piece.Source source, long length, ByteRange slice) {
@@ -89,7 +91,9 @@ final class ReadAheadFile implements InputFile {
 
     @Override
     public int read(long position, byte[] target, int offset, int count) throws IOException {
-        if (position < 0) {
+        if (closed) {
+            throw new ClosedChannelException();
+        } else if (position < 0) {
             throw new IllegalArgumentException("a read at byte " + position);
         } else if (position >= length) {
             return -1;
@@ -235,6 +239,7 @@ final class ReadAheadFile implements InputFile {
 
     @Override
     public void close() {
+        closed = true;
         plans.clear();
         free(List.copyOf(held));
     }

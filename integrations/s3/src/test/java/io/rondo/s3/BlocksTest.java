@@ -51,6 +51,16 @@ class BlocksTest {
     }
 
     @Test
+    void beyondASixteenthOfTheHeapsSizeBlocksComeFromTheHeap() throws IOException {
+        Blocks hoard = new Blocks((int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 16));
+        byte[] bytes = bytes(3 << 20);
+        Blocks beyond = filled(bytes);
+        assertArrayEquals(bytes, copy(beyond, 0, bytes.length));
+        beyond.leave();
+        hoard.leave();
+    }
+
+    @Test
     void aStreamIsReadToItsEndOrTheirs() throws IOException {
         Blocks blocks = new Blocks(4);
         assertFalse(blocks.fillFrom(InputStream.nullInputStream()));

@@ -163,6 +163,15 @@ class ConnectionsTest {
     }
 
     @Test
+    void eachAddressOfAHostIsTried() throws IOException {
+        int port = serve("http", ServerSocketFactory.getDefault()).getPort();
+        InetAddress unserved = InetAddress.getByName("::1");
+        try (Socket socket = Connections.firstThatAccepts(List.of(unserved, listener.getInetAddress()), port)) {
+            assertEquals(listener.getLocalSocketAddress(), socket.getRemoteSocketAddress());
+        }
+    }
+
+    @Test
     void anotherProtocolsTextIsNotShown() throws IOException {
         Connections connections = plain("SSH-2.0-secret\r\n\r\n");
         assertEquals(

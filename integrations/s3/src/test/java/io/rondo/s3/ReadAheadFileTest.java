@@ -126,6 +126,14 @@ class ReadAheadFileTest {
     }
 
     @Test
+    void aClosedFileFetchesNothing() {
+        ReadAheadFile file = open(0, LENGTH);
+        file.close();
+        assertThrows(IOException.class, () -> read(file, 0, 1));
+        assertEquals(0, file.heldBytes());
+    }
+
+    @Test
     void aFailedReadCanBeRepeated() throws IOException {
         try (ReadAheadFile file = open(0, LENGTH)) {
             failing.set(true);

@@ -49,7 +49,7 @@ final class BucketInputStream extends FSInputStream {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         file.close();
     }
 }
