@@ -63,7 +63,9 @@ public class RondoFileSystem extends ManagedFileSystem {
     private Path home;
     private Path workingDirectory;
     private Settings settings;
-    /** Null while this is the store of a {@linkplain JobFileSystems job}. */
+    /** Whether it was made for a {@linkplain JobFileSystems job}, whose store then comes before any connection. */
+    private boolean ofJobs;
+    /** Null until a connection is needed. */
     private volatile SharedConnection.Share share;
 
     private volatile boolean closed;
@@ -80,7 +82,8 @@ public class RondoFileSystem extends ManagedFileSystem {
         DefaultResources.allowSeveralAddresses(conf);
         String authority = ClusterAddresses.first(name).getAuthority();
         uri = URI.create(SCHEME + "://" + (authority == null ? "/" : authority));
-        if (JobFileSystems.store(authority).isPresent()) {
+        ofJobs = JobFileSystems.store(authority).isPresent();
+        if (ofJobs) {
             settings = Settings.of(Map.of());
         } else {
             connect(name, conf);
@@ -106,7 +109,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         if (closed) {
             throw new IOException("Filesystem closed"); // HDFS's words, which programs look for
         }
-        return share != null ? share.store() : storeOfJob();
+        return ofJobs ? storeOfJob() : share.store();
     }
 
     /** Hadoop's cache keeps this object beyond the job, and it then needs a connection of its own. */
