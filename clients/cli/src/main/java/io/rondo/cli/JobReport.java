@@ -242,7 +242,14 @@ final class JobReport {
         }
         boolean refused = end.failure() != null
                 && end.failure().kind().equals(ErrorKind.USER.name())
-                && end.failure().code().matches("(input|output|bucket|position)-.*|no-such-bucket|file-corrupt");
+                && (end.failure().code().matches("(input|output|bucket|position)-.*|no-such-bucket|file-corrupt")
+                        || (end.failure().code().matches("access-denied|connector-refused") && ranNoTask(end)));
         return refused ? ExitCode.BAD_USE : ExitCode.FAILED;
+    }
+
+    /** On Spark, the steps of outputs are no attempts. */
+    private static boolean ranNoTask(JobStatus end) {
+        String attempt = end.failure().attempt();
+        return end.maps().done() == 0 && (attempt.isEmpty() || attempt.contains("/output-"));
     }
 }

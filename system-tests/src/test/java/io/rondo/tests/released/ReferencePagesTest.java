@@ -99,7 +99,8 @@ class ReferencePagesTest {
                 Messages may change. The tables give the gist of a typical message; the message itself says what to do.
 
                 The exit codes below apply to a refused command. A job that fails after it has started exits with 1, or with 2 for
-                `file-corrupt` and for `USER` codes that begin with `input-` or `output-`.
+                `file-corrupt`, `no-such-bucket` and `USER` codes that begin with `input-`, `output-`, `bucket-` or `position-`. Before any
+                task, `access-denied` and `connector-refused` give 2 as well.
 
                 ## Bad arguments, input or programs
 
