@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,10 +81,14 @@ final class Refusals {
     }
 
     static RondoException unreachable(Exception failure, Access access, Location location, String verb) {
+        String trouble = causes(failure).anyMatch(CertificateException.class::isInstance)
+                ? " has a certificate that Java does not accept (" + reason(failure)
+                        + "). Check the host's name, and add"
+                        + " the issuer to Java's trust store, or name another with -Djavax.net.ssl.trustStore=FILE in"
+                        + " RONDO_JAVA_OPTS."
+                : " does not answer (" + reason(failure) + "). Check AWS_ENDPOINT_URL and the network.";
         return RondoException.user(
-                "bucket-unreachable",
-                location + " cannot be " + verb + ": " + access.server() + " does not answer (" + reason(failure)
-                        + "). Check AWS_ENDPOINT_URL and the network.");
+                "bucket-unreachable", location + " cannot be " + verb + ": " + access.server() + trouble);
     }
 
     static RondoException noCredentials(Access access) {

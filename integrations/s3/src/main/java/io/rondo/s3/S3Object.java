@@ -117,8 +117,14 @@ final class S3Object {
                 return false;
             }
             String range = body.header("Content-Range");
-            boolean asked = range == null ? from == 0 && !tag.isEmpty() : range.startsWith("bytes " + from + "-");
-            if (!asked) {
+            boolean whole = range == null && !tag.isEmpty(); // an error within a 200 has no tag
+            if (whole && from > 0) {
+                throw RondoException.user(
+                        "bucket-refused",
+                        location
+                                + " cannot be read: its server ignores ranges, and sends the whole object. Check whether"
+                                + " a proxy before it drops the header Range.");
+            } else if (!whole && (range == null || !range.startsWith("bytes " + from + "-"))) {
                 throw new IOException("an answer that is not the range that was asked for");
             }
             while (target.missing() > 0) {

@@ -227,6 +227,19 @@ abstract class BucketStorageContract {
     }
 
     @Test
+    void aServerThatIgnoresRangesIsRefused() throws IOException {
+        String uri = root + "/file";
+        storage.put(uri, TWO);
+        storage.get(uri);
+        Reply all = proxy.replay(proxy.requests("GetObject").get(0));
+        proxy.on("GetObject").answer(all);
+        try (InputFile file = storage.open(whole(uri))) {
+            assertTrue(refused("bucket-refused", () -> file.read(1, new byte[1], 0, 1))
+                    .contains("ranges"));
+        }
+    }
+
+    @Test
     void aReplacedFileIsNoticedEvenIfTheServerIgnoresConditions() throws IOException {
         String uri = root + "/file";
         storage.put(uri, TWO);

@@ -3,6 +3,7 @@ package io.rondo.s3;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.io.BufferedReader;
@@ -15,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -186,12 +188,19 @@ class ConnectionsTest {
         URI endpoint = serve("https", right.getServerSocketFactory());
         assertEquals("whole", get(new Connections(endpoint, right::getSocketFactory)));
         Connections untrusting = new Connections(endpoint, () -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-        assertThrows(SSLHandshakeException.class, () -> get(untrusting));
+        assertAdvised(endpoint, assertThrows(SSLHandshakeException.class, () -> get(untrusting)));
         listener.close();
 
         SSLContext other = context(directory.resolve("other.p12"), "dns:other.invalid");
         Connections misled = new Connections(serve("https", other.getServerSocketFactory()), other::getSocketFactory);
-        assertThrows(SSLHandshakeException.class, () -> get(misled));
+        assertAdvised(endpoint, assertThrows(SSLHandshakeException.class, () -> get(misled)));
+    }
+
+    private static void assertAdvised(URI endpoint, IOException failure) {
+        Access access = new Access(Optional.of(endpoint), Optional.of("us-east-1"), () -> null);
+        String message = Refusals.unreachable(failure, access, Location.of("s3://b/k", bucket -> access), "read")
+                .getMessage();
+        assertTrue(message.contains("certificate") && message.contains("trustStore"), message);
     }
 
     /** With a new certificate, which is the only one that it trusts. */

@@ -190,7 +190,10 @@ final class FailureReports {
     }
 
     private static boolean isUsers(StackTraceElement frame) {
-        return !isJava(frame) && !isEngine(frame) && !isOfPlan(frame);
+        return !isJava(frame)
+                && !isEngine(frame)
+                && !isOfPlan(frame)
+                && !frame.getClassName().startsWith("io.rondo.s3.");
     }
 
     /**

@@ -64,6 +64,12 @@ class FailureReportsTest {
     }
 
     @Test
+    void aBucketsRefusalHasNoFrames() {
+        Exception denied = thrownBy("io.rondo.s3.Refusals", RondoException.user("access-denied", "Denied."));
+        assertEquals("Denied.", report(denied).message());
+    }
+
+    @Test
     void ioFailuresOfUserCodeAreFinalAndThoseOfTheEngineAreRetried() {
         assertEquals(
                 ErrorKind.USER,

@@ -57,7 +57,7 @@ public final class OtherFileSystems implements StorageFinder {
     @Override
     public String advice(String scheme) {
         return JARS.containsKey(scheme)
-                ? "To read it, give " + JARS.get(scheme) + " with --libjars."
+                ? "To read it, give " + JARS.get(scheme) + " with --libjars. It cannot hold an output."
                 : "To read another of Hadoop's file systems, give its jars with --libjars.";
     }
 
