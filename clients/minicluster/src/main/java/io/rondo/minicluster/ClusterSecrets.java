@@ -122,14 +122,18 @@ final class ClusterSecrets {
                 : Map.of();
     }
 
-    /** Leaves the client's credential where this user's commands look for that of a master. */
-    static void leaveForCommands(Path credential, Address master) {
+    /**
+     * Leaves the client's credential where this user's commands look for that of a master. Closing the result removes
+     * it. Do so while the master still has its port, as another cluster may take the port afterwards.
+     */
+    static AutoCloseable leaveForCommands(Path credential, Address master) {
         Path target = RemoteStore.secretsDirectory(master);
         try (Stream<Path> files = Files.list(credential)) {
             Disk.deleteTree(target); // an earlier cluster may have had this port
             for (Path file : files.toList()) {
                 PrivateFiles.write(target.resolve(file.getFileName()), Files.readAllBytes(file));
             }
+            return () -> Disk.deleteTree(target);
         } catch (IOException e) {
             throw new RondoException(
                     ErrorKind.USER, "bad-secrets", "The client's secret cannot be left in " + target + ": " + e, e);

@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
@@ -54,6 +55,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final ClusterSecrets secrets;
     private final DaemonProcesses processes;
     private final List<Address> masters = new ArrayList<>();
+    private final Closer leftForCommands = new Closer();
     private final boolean certificates;
     private PortAssignments ports;
 
@@ -161,7 +163,7 @@ public final class ProcessCluster implements AutoCloseable {
                 ports.assign("master-" + i);
                 Address master = address("master-" + i);
                 masters.add(master);
-                ClusterSecrets.leaveForCommands(secrets.ofClient(), master);
+                leftForCommands.add(ClusterSecrets.leaveForCommands(secrets.ofClient(), master));
             }
             for (String daemon : daemons) {
                 ports.assign(daemon + METRICS);
@@ -359,6 +361,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        leftForCommands.close();
         processes.close();
         data.close();
     }

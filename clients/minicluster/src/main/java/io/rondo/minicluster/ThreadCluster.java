@@ -39,7 +39,7 @@ public final class ThreadCluster implements AutoCloseable {
         master = cluster.master().orElseThrow();
         Path client = shape.data().resolve("secrets/client");
         Secrets.share(directory, client, List.of("client"));
-        ClusterSecrets.leaveForCommands(client, master);
+        closer.add(ClusterSecrets.leaveForCommands(client, master));
         RpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
         for (PeerRole role : List.of(PeerRole.MASTER, PeerRole.STORAGE, PeerRole.WORKER)) {
             closer.add(new SettingsAnnouncer(role, "minicluster", shape.settings(), rpc, () -> List.of(master)));

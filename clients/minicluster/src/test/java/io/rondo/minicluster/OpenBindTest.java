@@ -2,6 +2,7 @@ package io.rondo.minicluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
@@ -9,6 +10,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
 import io.rondo.dfs.client.RemoteStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,16 @@ class OpenBindTest {
                     .mustAnswer()
                     .close();
         }
+    }
+
+    @Test
+    void itsSecretForCommandsIsRemovedWhenItStops() {
+        Path left;
+        try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
+            left = RemoteStore.secretsDirectory(Address.parse(cluster.addresses()));
+            assertTrue(Files.exists(left.resolve("client.secret")));
+        }
+        assertTrue(Files.notExists(left));
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** A client's connection to a cluster: its networks and its store. */
 public final class RemoteStore implements AutoCloseable {
@@ -31,6 +32,9 @@ public final class RemoteStore implements AutoCloseable {
 
     private final Closer parts = new Closer();
     private final List<Address> addresses;
+    /** Present if no secrets are configured, and a minicluster of this user has left some for an address. */
+    private final Optional<Path> leftByMinicluster;
+
     private final Secrets secrets;
     private final RpcNetwork rpc;
     private final BulkNetwork bulk;
@@ -39,7 +43,13 @@ public final class RemoteStore implements AutoCloseable {
 
     private RemoteStore(PeerRole role, String cluster, Settings settings, UserIdentity user) {
         addresses = addresses(cluster);
-        secrets = secrets(settings);
+        leftByMinicluster = addresses.stream()
+                .map(RemoteStore::secretsDirectory)
+                .filter(directory -> !settings.has(SettingKey.SECRETS) && Files.isDirectory(directory))
+                .findFirst();
+        secrets = settings.has(SettingKey.SECRETS)
+                ? Secrets.load(Path.of(settings.text(SettingKey.SECRETS)))
+                : leftByMinicluster.map(Secrets::load).orElseGet(Secrets::none);
         rpc = parts.add(new GrpcNetwork(role, secrets));
         bulk = parts.add(new TcpBulkNetwork(role, secrets));
         storeSettings = new StoreSettings(
@@ -84,20 +94,6 @@ public final class RemoteStore implements AutoCloseable {
         }
     }
 
-    /** The configured secrets, or else those that a minicluster of this user has written for its address. */
-    private Secrets secrets(Settings settings) {
-        if (settings.has(SettingKey.SECRETS)) {
-            return Secrets.load(Path.of(settings.text(SettingKey.SECRETS)));
-        }
-        for (Address address : addresses) {
-            Path directory = secretsDirectory(address);
-            if (Files.isDirectory(directory)) {
-                return Secrets.load(directory);
-            }
-        }
-        return Secrets.none();
-    }
-
     /** The directory in which a minicluster of this user stores the client's secret for an address. */
     public static Path secretsDirectory(Address address) {
         return Path.of(System.getProperty("user.home"), ".rondo", "clusters", address.host() + "_" + address.port());
@@ -136,6 +132,15 @@ public final class RemoteStore implements AutoCloseable {
                     "The cluster at " + addresses + " requires a secret, and this client has none. Copy client.secret"
                             + " from the cluster's secrets, and set " + SettingKey.SECRETS.key()
                             + " to the directory that holds it.",
+                    failure);
+        }
+        if (leftByMinicluster.isPresent()
+                && (failure.is(ErrorCode.NOT_AUTHENTICATED) || failure.is(ErrorCode.HANDSHAKE_FAILED))) {
+            return new RondoException(
+                    ErrorKind.USER,
+                    ErrorCode.NOT_AUTHENTICATED,
+                    failure.getMessage() + " This client used what a minicluster left in " + leftByMinicluster.get()
+                            + ". If that minicluster is gone, remove the directory.",
                     failure);
         }
         if (failure.is(ErrorCode.HANDSHAKE_FAILED)) {

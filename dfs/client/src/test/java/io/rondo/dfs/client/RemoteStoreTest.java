@@ -21,10 +21,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RemoteStoreTest {
+    private final String realHome = System.getProperty("user.home");
+
+    /** The real one may hold the secret of a killed minicluster for the very port that a test gets. */
+    @BeforeEach
+    void useAnEmptyHome(@TempDir Path home) {
+        System.setProperty("user.home", home.toString());
+    }
+
+    @AfterEach
+    void restoreTheHome() {
+        System.setProperty("user.home", realHome);
+    }
+
     @Test
     void theRefusalOfAnotherVersionIsReported() {
         RpcServices services = new RpcServices().on(ClusterProtocol.DESCRIBE, (request, caller) -> {
@@ -52,7 +67,26 @@ class RemoteStoreTest {
                     RemoteStore.open(PeerRole.CLIENT, server.address().toString(), Settings.of(Map.of()));
             RondoException refused = assertThrows(RondoException.class, store::mustAnswer);
             assertEquals("not-authenticated", refused.code());
-            assertTrue(refused.getMessage().contains("requires a secret, and this client has none"));
+            assertTrue(
+                    refused.getMessage().contains("requires a secret, and this client has none"), refused.getMessage());
+        }
+    }
+
+    @Test
+    void aRefusedSecretOfAnEarlierMiniclusterIsNamed(@TempDir Path directory) {
+        Secrets.generate(directory, List.of("storage", "client"));
+        RpcServices services = new RpcServices().on(ClusterProtocol.DESCRIBE, (request, caller) -> {
+            throw RondoException.user("unexpected", "A caller with a wrong pass came through.");
+        });
+        try (RpcNetwork network = new GrpcNetwork(PeerRole.STORAGE, Secrets.load(directory));
+                RpcServer server = network.serve(new Address("127.0.0.1", 0), services)) {
+            Path left = RemoteStore.secretsDirectory(server.address());
+            Secrets.generate(left, List.of("client"));
+            RemoteStore store =
+                    RemoteStore.open(PeerRole.CLIENT, server.address().toString(), Settings.of(Map.of()));
+            RondoException refused = assertThrows(RondoException.class, store::mustAnswer);
+            assertEquals("not-authenticated", refused.code());
+            assertTrue(refused.getMessage().contains("a minicluster left in " + left), refused.getMessage());
         }
     }
 
