@@ -124,7 +124,7 @@ final class ClusterSecrets {
 
     /**
      * Leaves the client's credential where this user's commands look for that of a master. Closing the result removes
-     * it. Do so while the master still has its port, as another cluster may take the port afterwards.
+     * it. Do both only while the master holds its port, or the secret of another cluster may be lost.
      */
     static AutoCloseable leaveForCommands(Path credential, Address master) {
         Path target = RemoteStore.secretsDirectory(master);

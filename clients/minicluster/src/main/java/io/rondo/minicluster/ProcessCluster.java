@@ -106,6 +106,9 @@ public final class ProcessCluster implements AutoCloseable {
         List<DaemonProcesses.Starting> servers = numbered(shape.nodes(), this::spawnStorage);
         servers.addAll(numbered(shape.masters(), this::spawnMaster));
         DaemonProcesses.await(servers);
+        for (Address master : masters) {
+            leftForCommands.add(ClusterSecrets.leaveForCommands(secrets.ofClient(), master));
+        }
         shape.export().ifPresent(this::importNames);
         awaitNodes();
         DaemonProcesses.await(numbered(shape.workers(), this::spawnWorker));
@@ -161,9 +164,7 @@ public final class ProcessCluster implements AutoCloseable {
             }
             for (int i = 0; i < shape.masters(); i++) {
                 ports.assign("master-" + i);
-                Address master = address("master-" + i);
-                masters.add(master);
-                leftForCommands.add(ClusterSecrets.leaveForCommands(secrets.ofClient(), master));
+                masters.add(address("master-" + i));
             }
             for (String daemon : daemons) {
                 ports.assign(daemon + METRICS);

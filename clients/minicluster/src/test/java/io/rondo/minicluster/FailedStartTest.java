@@ -5,10 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
+import io.rondo.dfs.client.RemoteStore;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A minicluster that fails to start stops all daemons that it had started. */
 class FailedStartTest {
@@ -27,5 +36,26 @@ class FailedStartTest {
         assertEquals("insecure-bind", refused.code());
         assertFalse(zooKeeperRuns());
         assertTrue(Files.notExists(shape.data()), "the temporary directory is gone");
+    }
+
+    @Test
+    @Tag("process")
+    void theClusterThatHasThePortsKeepsItsSecretUntilItStops(@TempDir Path first, @TempDir Path copy)
+            throws IOException {
+        Settings none = Settings.of(Map.of());
+        Path left;
+        try (ProcessCluster running = ProcessCluster.start(new MiniClusterSettings(first, false, 1, 1, 1, none))) {
+            left = RemoteStore.secretsDirectory(Address.parse(running.addresses()));
+            Files.copy(first.resolve("ports.properties"), copy.resolve("ports.properties"));
+            RondoException refused = assertThrows(
+                    RondoException.class,
+                    () -> ProcessCluster.start(new MiniClusterSettings(copy, false, 1, 1, 1, none)));
+            assertEquals("daemon-failed", refused.code());
+            RemoteStore.open(PeerRole.CLIENT, running.addresses(), none)
+                    .mustAnswer()
+                    .close();
+            assertTrue(Files.exists(left));
+        }
+        assertTrue(Files.notExists(left));
     }
 }
