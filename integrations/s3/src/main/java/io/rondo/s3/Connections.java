@@ -1,7 +1,6 @@
 package io.rondo.s3;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -16,22 +15,11 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.apache.hc.core5.http.ClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpEntity;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
-import org.apache.hc.core5.http.protocol.HttpCoreContext;
-import org.apache.hc.core5.io.CloseMode;
-import software.amazon.awssdk.http.Abortable;
 import software.amazon.awssdk.http.AbortableInputStream;
 
 /**
- * The connections to one endpoint, for requests without a body. Apache's library speaks HTTP on them, without the
- * cookies, routes, logins and redirects of its whole client. Thread-safe.
+ * The connections to one endpoint, for requests without a body. A query sends some hundred, too few for the JIT to
+ * compile their code, and on a near server an HTTP library's layers then take longer than the bytes. Thread-safe.
  */
 final class Connections {
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -40,11 +28,6 @@ final class Connections {
     /** Servers close idle connections, and firewalls forget them without a word. */
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
 
-    private static final Http1Config LIMITS = Http1Config.custom()
-            .setMaxLineLength(64 << 10)
-            .setMaxHeaderCount(1000)
-            .build();
-    private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
     private static final Map<URI, Connections> BY_ENDPOINT = new ConcurrentHashMap<>();
 
     private final URI endpoint;
@@ -53,7 +36,7 @@ final class Connections {
     /** The last used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
-    private record Idle(DefaultBHttpClientConnection connection, long sinceNanos) {}
+    private record Idle(Connection connection, long sinceNanos) {}
 
     static Connections to(URI endpoint) {
         return BY_ENDPOINT.computeIfAbsent(
@@ -67,61 +50,44 @@ final class Connections {
     }
 
     /** Sends it once, with only the headers that it has. The caller closes the answer. */
-    Reads.Body send(ClassicHttpRequest request) throws IOException {
-        DefaultBHttpClientConnection kept = takeIdle();
-        DefaultBHttpClientConnection connection = kept != null ? kept : connect();
+    Reads.Body send(RequestHead request) throws IOException {
+        Connection kept = takeIdle();
+        Connection connection = kept != null ? kept : connect();
         try {
-            HttpCoreContext context = HttpCoreContext.create();
-            ClassicHttpResponse response = EXECUTOR.execute(request, connection, context);
-            HttpEntity entity = response.getEntity();
-            var content = new Content(
-                    entity == null ? InputStream.nullInputStream() : entity.getContent(),
-                    connection,
-                    EXECUTOR.keepAlive(request, response, connection, context));
-            return new Reads.Body(
-                    response.getCode(), name -> header(response, name), AbortableInputStream.create(content, content));
-        } catch (IOException | HttpException e) {
-            connection.close(CloseMode.IMMEDIATE);
+            ResponseHead head = connection.send(request);
+            ResponseBody body = new ResponseBody(request, head, connection, this::keep);
+            return new Reads.Body(head.status, head::header, AbortableInputStream.create(body, body));
+        } catch (IOException e) {
+            connection.close();
             closeIdleFor(Duration.ZERO); // after a server's restart, each would fail one more try
-            throw e instanceof IOException broken ? broken : new IOException("an answer that is not HTTP");
+            throw e;
         }
     }
 
-    private static String header(ClassicHttpResponse response, String name) {
-        Header header = response.getFirstHeader(name);
-        return header == null ? null : header.getValue();
-    }
-
     /** Null if there is none. */
-    private synchronized DefaultBHttpClientConnection takeIdle() {
+    private synchronized Connection takeIdle() {
         closeIdleFor(LONGEST_IDLE);
         return idle.isEmpty() ? null : idle.removeFirst().connection;
     }
 
-    private synchronized void keep(DefaultBHttpClientConnection connection) {
+    private synchronized void keep(Connection connection) {
         idle.addFirst(new Idle(connection, System.nanoTime()));
     }
 
     private synchronized void closeIdleFor(Duration time) {
         while (!idle.isEmpty() && System.nanoTime() - idle.getLast().sinceNanos >= time.toNanos()) {
-            idle.removeLast().connection.close(CloseMode.IMMEDIATE);
+            idle.removeLast().connection.close();
         }
     }
 
-    private DefaultBHttpClientConnection connect() throws IOException {
+    private Connection connect() throws IOException {
         boolean secure = endpoint.getScheme().equalsIgnoreCase("https");
         int port = endpoint.getPort() >= 0 ? endpoint.getPort() : secure ? 443 : 80;
         Socket socket = firstThatAccepts(List.of(InetAddress.getAllByName(endpoint.getHost())), port);
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) READ_TIMEOUT.toMillis());
-            var connection = new DefaultBHttpClientConnection(LIMITS);
-            if (secure) {
-                connection.bind(handshake(socket), socket);
-            } else {
-                connection.bind(socket);
-            }
-            return connection;
+            return new Connection(socket, secure ? handshake(socket) : socket);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
@@ -151,56 +117,5 @@ final class Connections {
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
-    }
-
-    /** The body of an answer. Its connection is used again only if the body was read to its end without a failure. */
-    private final class Content extends InputStream implements Abortable {
-        private final InputStream body;
-        private final DefaultBHttpClientConnection connection;
-        private final boolean reusable;
-        private boolean ended;
-
-        Content(InputStream body, DefaultBHttpClientConnection connection, boolean reusable) {
-            this.body = body;
-            this.connection = connection;
-            this.reusable = reusable;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            try {
-                return body.read(target, offset, length);
-            } catch (IOException e) {
-                abort();
-                throw e;
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            try {
-                if (!ended && reusable) {
-                    body.close(); // reads the rest, and throws if that was cut
-                    ended = true;
-                    keep(connection);
-                }
-            } finally {
-                abort();
-            }
-        }
-
-        @Override
-        public void abort() {
-            if (!ended) {
-                ended = true;
-                connection.close(CloseMode.IMMEDIATE);
-            }
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.s3;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,23 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.hc.core5.http.ClassicHttpRequest;
-import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
-import org.apache.hc.core5.http.message.BasicHeader;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
-import software.amazon.awssdk.protocols.query.unmarshall.XmlDomParser;
-import software.amazon.awssdk.protocols.query.unmarshall.XmlElement;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
@@ -51,17 +46,7 @@ final class DirectReads implements Reads {
     /** By object. A signature need not cover the range, so all reads within a second share one. */
     private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
 
-    private record Signature(long second, Signed request) {}
-
-    private record Signed(String method, String target, List<Header> headers) {
-        ClassicHttpRequest toHttp() {
-            ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, target);
-            for (Header header : headers) {
-                request.addHeader(header);
-            }
-            return request;
-        }
-    }
+    private record Signature(long second, RequestHead request) {}
 
     private DirectReads(Access access) {
         this.access = access;
@@ -71,7 +56,7 @@ final class DirectReads implements Reads {
     }
 
     /** Empty for Amazon's own service, and for an endpoint behind a proxy. */
-    static Optional<Reads> of(Access access) {
+    static Optional<DirectReads> of(Access access) {
         return access.endpoint().isPresent() && !isBehindProxy(access.endpoint().get())
                 ? Optional.of(new DirectReads(access))
                 : Optional.empty();
@@ -89,22 +74,26 @@ final class DirectReads implements Reads {
         return !(bucket.contains("--") && bucket.endsWith("-s3"));
     }
 
-    /** Loads the classes that a request needs. It sends nothing, and asks for no key. */
-    static void warmUp(Access access, Location location) {
-        DirectReads reads = new DirectReads(access);
-        reads.sign(reads.request(SdkHttpMethod.GET, location), AwsBasicCredentials.create("none", "none"))
-                .toHttp();
+    /** Loads the classes that a request and its answer need. It sends nothing, and asks for no key. */
+    void warmUp(Location location) {
+        sign(request(SdkHttpMethod.GET, location), AwsBasicCredentials.create("none", "none"));
+        error("<a>b</a>".getBytes(UTF_8));
+        time("Sat, 01 Jan 2000 00:00:00 GMT");
+    }
+
+    /** Null for null. */
+    private static Instant time(String header) {
+        return header == null ? null : Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(header));
     }
 
     @Override
     public Item head(Location object) throws IOException {
         try (Body answer = send(request(SdkHttpMethod.HEAD, object))) {
-            String modified = answer.header("Last-Modified");
             return new Item(
                     object.key(),
                     Long.parseLong(answer.header("Content-Length")),
                     answer.header("ETag"),
-                    modified == null ? null : Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(modified)));
+                    time(answer.header("Last-Modified")));
         } catch (NumberFormatException | DateTimeException e) {
             throw new IOException("an answer whose length or time cannot be read");
         }
@@ -112,14 +101,7 @@ final class DirectReads implements Reads {
 
     @Override
     public Body get(Location object, String range, String ifMatch) throws IOException {
-        ClassicHttpRequest request = signedGet(object).toHttp();
-        if (range != null) {
-            request.addHeader("Range", range);
-        }
-        if (ifMatch != null) {
-            request.addHeader("If-Match", ifMatch);
-        }
-        return send(request);
+        return send(signedGet(object).with("Range", range).with("If-Match", ifMatch));
     }
 
     @Override
@@ -132,7 +114,7 @@ final class DirectReads implements Reads {
         putIfGiven(request, "max-keys", maxKeys);
         putIfGiven(request, "continuation-token", token);
         try (Body answer = send(request)) {
-            return page(XmlDomParser.parse(answer.bytes()));
+            return page(Xml.parse(answer.bytes()));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("a listing whose keys, lengths or times cannot be read");
         }
@@ -144,38 +126,31 @@ final class DirectReads implements Reads {
         }
     }
 
-    private static Page page(XmlElement page) throws IOException {
-        boolean escaped = "url".equals(text(page, "EncodingType"));
+    private static Page page(Xml page) throws IOException {
+        boolean escaped = "url".equals(page.text("EncodingType"));
         List<Item> objects = new ArrayList<>();
-        for (XmlElement object : page.getElementsByName("Contents")) {
-            String modified = text(object, "LastModified");
+        for (Xml object : page.all("Contents")) {
+            String modified = object.text("LastModified");
             objects.add(new Item(
-                    key(text(object, "Key"), escaped),
-                    Long.parseLong(text(object, "Size")),
-                    text(object, "ETag"),
+                    key(object.text("Key"), escaped),
+                    Long.parseLong(object.text("Size")),
+                    object.text("ETag"),
                     modified == null ? null : Instant.parse(modified)));
         }
         List<String> prefixes = new ArrayList<>();
-        for (XmlElement common : page.getElementsByName("CommonPrefixes")) {
-            prefixes.add(key(text(common, "Prefix"), escaped));
+        for (Xml common : page.all("CommonPrefixes")) {
+            prefixes.add(key(common.text("Prefix"), escaped));
         }
-        String truncated = text(page, "IsTruncated");
+        String truncated = page.text("IsTruncated");
         return Page.of(
                 objects,
                 prefixes,
                 truncated == null ? null : Boolean.valueOf(truncated),
-                text(page, "NextContinuationToken"));
+                page.text("NextContinuationToken"));
     }
 
     private static String key(String text, boolean escaped) throws IOException {
         return Answers.present(escaped ? SdkHttpUtils.urlDecode(text) : text);
-    }
-
-    /** Null if there is no such child. */
-    private static String text(XmlElement parent, String child) {
-        return parent.getOptionalElementByName(child)
-                .map(XmlElement::textContent)
-                .orElse(null);
     }
 
     private SdkHttpRequest.Builder request(SdkHttpMethod method, Location location) {
@@ -192,7 +167,7 @@ final class DirectReads implements Reads {
                 .putHeader("User-Agent", "rondo");
     }
 
-    private Signed signedGet(Location object) {
+    private RequestHead signedGet(Location object) {
         long second = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
         String name = object.toString();
         Signature known = signatures.get(name);
@@ -206,7 +181,7 @@ final class DirectReads implements Reads {
         return known.request;
     }
 
-    private Signed sign(SdkHttpRequest.Builder request, AwsCredentials key) {
+    private RequestHead sign(SdkHttpRequest.Builder request, AwsCredentials key) {
         SdkHttpRequest signed = SIGNER.sign(SignRequest.builder(key)
                         .request(request.build())
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
@@ -216,19 +191,21 @@ final class DirectReads implements Reads {
                         .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, false)
                         .build())
                 .request();
-        List<Header> headers = new ArrayList<>();
-        signed.forEachHeader((name, values) -> headers.add(new BasicHeader(name, String.join(",", values))));
         String path =
                 signed.encodedPath().replace("//", "/%2F"); // as the SDK's client does, since relays merge slashes
         String query = signed.encodedQueryParameters().map(text -> "?" + text).orElse("");
-        return new Signed(signed.method().name(), path + query, headers);
+        RequestHead head = RequestHead.of(signed.method().name(), path + query);
+        for (Map.Entry<String, List<String>> header : signed.headers().entrySet()) {
+            head = head.with(header.getKey(), String.join(",", header.getValue()));
+        }
+        return head;
     }
 
     private Body send(SdkHttpRequest.Builder request) throws IOException {
-        return send(sign(request, access.key()).toHttp());
+        return send(sign(request, access.key()));
     }
 
-    private Body send(ClassicHttpRequest request) throws IOException {
+    private Body send(RequestHead request) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException();
         }
@@ -239,16 +216,22 @@ final class DirectReads implements Reads {
         return answer;
     }
 
+    private static Xml error(byte[] bytes) {
+        try {
+            return bytes.length == 0 ? Xml.empty() : Xml.parse(new ByteArrayInputStream(bytes));
+        } catch (IOException notXml) {
+            return Xml.empty();
+        }
+    }
+
     private static AwsServiceException refusal(Body answer) throws IOException {
-        XmlElement error;
+        Xml error;
         try (answer) {
             byte[] bytes = answer.bytes().readNBytes(LONGEST_ERROR);
             if (bytes.length == LONGEST_ERROR) {
                 answer.bytes().abort();
             }
-            error = XmlDomParser.parse(new ByteArrayInputStream(bytes));
-        } catch (SdkClientException notXml) {
-            error = XmlElement.empty();
+            error = error(bytes);
         }
         SdkHttpResponse.Builder response = SdkHttpResponse.builder().statusCode(answer.status());
         for (String name : Refusals.HEADERS) {
@@ -259,8 +242,8 @@ final class DirectReads implements Reads {
         return S3Exception.builder()
                 .statusCode(answer.status())
                 .awsErrorDetails(AwsErrorDetails.builder()
-                        .errorCode(text(error, "Code"))
-                        .errorMessage(text(error, "Message"))
+                        .errorCode(error.text("Code"))
+                        .errorMessage(error.text("Message"))
                         .sdkHttpResponse(response.build())
                         .build())
                 .build();

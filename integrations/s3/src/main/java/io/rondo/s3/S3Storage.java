@@ -50,11 +50,7 @@ public class S3Storage implements BucketStorage {
     public void warmUp(String uri) {
         Location location = Location.of(uri, access);
         Access to = access.to(location.bucket());
-        if (to.endpoint().isPresent()) {
-            DirectReads.warmUp(to, location);
-        } else {
-            SharedHttpClient.warmUp(to);
-        }
+        DirectReads.of(to).ifPresentOrElse(reads -> reads.warmUp(location), () -> SharedHttpClient.warmUp(to));
     }
 
     @Override

@@ -32,7 +32,7 @@ final class Server {
     }
 
     private final Access access;
-    private final Optional<Reads> direct;
+    private final Optional<DirectReads> direct;
     private final Lazy<S3Client> client = new Lazy<>(this::newClient);
     private volatile boolean hasAnswered;
 

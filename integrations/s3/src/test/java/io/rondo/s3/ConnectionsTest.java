@@ -21,17 +21,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.IntStream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionsTest {
     private static final String HOST = "127.0.0.1";
@@ -103,7 +105,7 @@ class ConnectionsTest {
     }
 
     private static Reads.Body send(Connections connections, String method) throws IOException {
-        return connections.send(new BasicClassicHttpRequest(method, null, null, "/"));
+        return connections.send(RequestHead.of(method, "/"));
     }
 
     private static String get(Connections connections) throws IOException {
@@ -140,6 +142,90 @@ class ConnectionsTest {
         assertEquals("last", get(connections));
         assertEquals("whole", get(connections));
         assertEquals(4, accepted.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 200\nCONTENT-LENGTH:4\n\nbody",
+                "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK
+                        + "Content-Length: 4\r\n\r\nbody",
+                OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
+                OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody",
+                OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
+                "HTTP/1.0 200 OK\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
+            })
+    void unusualHeadsAreUnderstood(String answer) throws IOException {
+        Connections connections = plain(answer);
+        assertEquals("body", get(connections));
+        assertEquals("whole", get(connections));
+        assertEquals(1, accepted.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                OK + "\r\n" + CUT,
+                "HTTP/1.0 200 OK\r\nContent-Length: 3\r\n\r\ncutting",
+                OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"
+            })
+    void aConnectionIsGivenUpIfItsNextAnswerIsInDoubt(String answer) throws IOException {
+        Connections connections = plain(answer);
+        assertEquals("cut", get(connections));
+        assertEquals("whole", get(connections));
+        assertEquals(2, accepted.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 \r\n\r\n",
+                "HTTP/1.1 2000 OK\r\n\r\n",
+                "HTTP/1.1 -20 OK\r\n\r\n",
+                "HTTP/2.0 200 OK\r\n\r\n",
+                OK + "Content-Length: " + CUT,
+                OK + "Content-Length: -1\r\n\r\n",
+                OK + "Content-Length:\r\n\r\n",
+                OK + "Content-Length: 99999999999999999999\r\n\r\n",
+                OK + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nab",
+                OK + "Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n"
+            })
+    void aHeadThatLeavesItsBodyInDoubtFails(String answer) throws IOException {
+        Connections connections = plain(answer);
+        assertThrows(IOException.class, () -> send(connections, "GET"));
+        assertEquals("whole", get(connections));
+    }
+
+    @Test
+    void aHeadMayEndAnywhereInABufferButNotGrowWithoutEnd() throws IOException {
+        Connections connections = plain();
+        for (int length : IntStream.concat(IntStream.range(4040, 4100), IntStream.of(60_000))
+                .toArray()) {
+            answers.add(OK + "Long: " + "x".repeat(length) + "\r\nContent-Length: 4\r\n\r\nbody");
+            try (Reads.Body body = send(connections, "GET")) {
+                assertEquals(length, body.header("long").length());
+                assertEquals("body", new String(body.bytes().readAllBytes(), US_ASCII));
+            }
+        }
+        for (String headers : List.of("Long: " + "x".repeat(80_000) + "\r\n", "Many: x\r\n".repeat(1001))) {
+            answers.add(OK + headers + "Content-Length: 0\r\n\r\n");
+            assertThrows(IOException.class, () -> send(connections, "GET"));
+        }
+    }
+
+    @Test
+    void aClosedBodyTakesNothingFromTheNextAnswer() throws IOException {
+        Connections connections = plain(OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n");
+        Reads.Body first = send(connections, "GET");
+        first.close();
+        try (Reads.Body second = send(connections, "GET")) {
+            assertEquals(-1, first.bytes().read());
+            first.bytes().abort();
+            first.close();
+            assertEquals("whole", new String(second.bytes().readAllBytes(), US_ASCII));
+        }
+        assertEquals("whole", get(connections));
+        assertEquals(1, accepted.size());
     }
 
     @Test
