@@ -3,22 +3,27 @@ package io.rondo.cli;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.plan.storage.BucketStorage;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Sets up, on other threads, the slow parts of the JDK that every job needs. A job's start is a chain of steps that
  * leaves the other cores idle, and would meet these one after the other.
  */
 final class HeadStart {
+    private static final String SIGNATURES = "HmacSHA256";
+
     private HeadStart() {}
 
-    static void begin() {
+    static void begin(String... arguments) {
         ThreadFactory threads = new DaemonThreads("head-start");
         threads.newThread(HeadStart::openJars).start();
-        threads.newThread(HeadStart::loadProviders).start();
+        threads.newThread(() -> loadProviders(arguments)).start();
     }
 
     /** Call it once the logger is set up, since SLF4J warns if another thread logs meanwhile. */
@@ -48,9 +53,23 @@ final class HeadStart {
         ClassLoader.getSystemResource("META-INF/services/none");
     }
 
-    /** Those of security, for random names and digests, and those of locales, for the names of tasks. */
+    /** Those of security, for random names, digests and a bucket's signatures, and those of locales, for the names of tasks. */
     @SuppressWarnings("ReturnValueIgnored")
-    private static void loadProviders() {
+    private static void loadProviders(String[] arguments) {
         String.format(Locale.ROOT, "%s %05d", UUID.randomUUID(), 0);
+        for (String argument : arguments) {
+            if (BucketStorage.isInBucket(argument)) {
+                loadSignatures();
+                return;
+            }
+        }
+    }
+
+    private static void loadSignatures() {
+        try {
+            Mac.getInstance(SIGNATURES).init(new SecretKeySpec(new byte[1], SIGNATURES));
+        } catch (GeneralSecurityException e) {
+            // The first request meets it again, and reports it.
+        }
     }
 }

@@ -41,7 +41,7 @@ public final class StreamCommand extends Command {
     }
 
     public static void main(String[] args) {
-        HeadStart.begin();
+        HeadStart.begin(args);
         new StreamCommand().start(args);
     }
 

@@ -66,7 +66,7 @@ public final class SubmitCommand extends Command {
     }
 
     public static void main(String[] args) {
-        HeadStart.begin();
+        HeadStart.begin(args);
         new SubmitCommand().start(args);
     }
 

@@ -26,7 +26,7 @@ import java.util.Map;
 final class TrainingBucket {
     private static final String HOST = "127.0.0.1";
     private static final String LISTING = """
-            <ListBucketResult><EncodingType>url</EncodingType><IsTruncated>false</IsTruncated>
+            <ListBucketResult xmlns="s3"><EncodingType>url</EncodingType><IsTruncated>false</IsTruncated>
             <Contents><Key>in/file</Key><Size>1</Size><ETag>"e"</ETag>
             <LastModified>2000-01-01T00:00:00.000Z</LastModified></Contents></ListBucketResult>""";
     private static final String MISSING = "<Error><Code>NoSuchKey</Code></Error>";
@@ -51,11 +51,11 @@ final class TrainingBucket {
                             "aws.sharedCredentialsFile",
                                     directory.resolve("none").toString(),
                             "aws.disableEc2Metadata", "true",
-                            "aws.defaultsMode", "legacy",
-                            "http.nonProxyHosts", HOST)
+                            "aws.defaultsMode", "legacy")
                     .forEach(System::setProperty);
             BucketStorage storage = (BucketStorage) Storages.withoutStore().of("s3:");
-            storage.warmUp("s3://training");
+            storage.warmUp("s3://training"); // it sends nothing, and looks for a proxy in the environment too
+            System.setProperty("http.nonProxyHosts", HOST);
             read(storage, "s3://training");
             read(storage, "s3://training--ol-s3"); // such a name takes the way of Amazon's own buckets
         }
