@@ -16,7 +16,7 @@ import javax.crypto.spec.SecretKeySpec;
  * leaves the other cores idle, and would meet these one after the other.
  */
 final class HeadStart {
-    private static final String SIGNATURES = "HmacSHA256";
+    private static final String SIGNING_ALGORITHM = "HmacSHA256";
 
     private HeadStart() {}
 
@@ -67,7 +67,7 @@ final class HeadStart {
 
     private static void loadSignatures() {
         try {
-            Mac.getInstance(SIGNATURES).init(new SecretKeySpec(new byte[1], SIGNATURES));
+            Mac.getInstance(SIGNING_ALGORITHM).init(new SecretKeySpec(new byte[1], SIGNING_ALGORITHM));
         } catch (GeneralSecurityException e) {
             // The first request meets it again, and reports it.
         }

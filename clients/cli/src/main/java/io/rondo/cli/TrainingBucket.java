@@ -54,7 +54,8 @@ final class TrainingBucket {
                             "aws.defaultsMode", "legacy")
                     .forEach(System::setProperty);
             BucketStorage storage = (BucketStorage) Storages.withoutStore().of("s3:");
-            storage.warmUp("s3://training"); // it sends nothing, and looks for a proxy in the environment too
+            // This sends nothing. It comes before the property, which would keep the SDK from reading the environment.
+            storage.warmUp("s3://training");
             System.setProperty("http.nonProxyHosts", HOST);
             read(storage, "s3://training");
             read(storage, "s3://training--ol-s3"); // such a name takes the way of Amazon's own buckets

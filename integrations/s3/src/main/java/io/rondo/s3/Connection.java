@@ -10,23 +10,21 @@ import java.net.Socket;
 
 /** A socket that takes one request at a time. As a stream, it has the bytes after the head of the answer. */
 final class Connection extends InputStream {
-    static final int LONGEST_LINE = 64 << 10;
-
     private final Socket tcp;
     private final InputStream in;
     private final OutputStream out;
 
-    /** What has come with a head. The bytes from {@link #next} to {@link #end} are yet to be read. */
+    /** Holds a head, and may hold the start of its body. The bytes from {@link #next} to {@link #end} are unread. */
     private final byte[] buffer = new byte[4 << 10];
 
     private int next;
     private int end;
 
-    /** @param top the same socket, or one for TLS on top of it */
-    Connection(Socket tcp, Socket top) throws IOException {
+    /** @param data the same socket, or the one that speaks TLS through it */
+    Connection(Socket tcp, Socket data) throws IOException {
         this.tcp = tcp;
-        this.in = top.getInputStream();
-        this.out = top.getOutputStream();
+        this.in = data.getInputStream();
+        this.out = data.getOutputStream();
     }
 
     ResponseHead send(RequestHead request) throws IOException {
@@ -35,7 +33,7 @@ final class Connection extends InputStream {
     }
 
     private String line() throws IOException {
-        for (String line = ""; line.length() <= LONGEST_LINE; fill()) {
+        for (String line = ""; line.length() <= ResponseHead.LONGEST_LINE; fill()) {
             int start = next;
             int stop = start;
             while (stop < end && buffer[stop] != '\n') {

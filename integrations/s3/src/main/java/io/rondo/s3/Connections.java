@@ -18,8 +18,8 @@ import javax.net.ssl.SSLSocketFactory;
 import software.amazon.awssdk.http.AbortableInputStream;
 
 /**
- * The connections to one endpoint, for requests without a body. A query sends some hundred, too few for the JIT to
- * compile their code, and on a near server an HTTP library's layers then take longer than the bytes. Thread-safe.
+ * The connections to one endpoint, for requests without a body. A query sends a few hundred requests, so most code for
+ * them is still interpreted, and an HTTP library's layers cost more than copying the bytes. Thread-safe.
  */
 final class Connections {
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);

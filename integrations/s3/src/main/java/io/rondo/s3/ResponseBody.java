@@ -34,7 +34,7 @@ final class ResponseBody extends InputStream implements Abortable {
 
     private static InputStream chunksOf(Connection connection) {
         Http1Config limits = Http1Config.custom()
-                .setMaxLineLength(Connection.LONGEST_LINE)
+                .setMaxLineLength(ResponseHead.LONGEST_LINE)
                 .setMaxHeaderCount(ResponseHead.MOST_HEADERS)
                 .build();
         var buffer = new SessionInputBufferImpl(limits.getBufferSize(), limits.getMaxLineLength());
@@ -72,16 +72,17 @@ final class ResponseBody extends InputStream implements Abortable {
     /** Reads the rest, and throws if that was cut. */
     @Override
     public void close() throws IOException {
-        if (!ended && reusable) {
-            if (missing > 0) {
+        try {
+            if (!ended && reusable && missing > 0) {
                 transferTo(OutputStream.nullOutputStream());
             }
-            if (!connection.hasUnreadBytes()) { // which would be taken for the next answer
+            if (!ended && reusable && !connection.hasUnreadBytes()) {
                 ended = true;
                 keep.accept(connection);
             }
+        } finally {
+            abort();
         }
-        abort();
     }
 
     @Override

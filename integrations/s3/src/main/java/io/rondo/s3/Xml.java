@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.MissingResourceException;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -47,10 +48,14 @@ final class Xml {
                 }
             }
         } catch (XMLStreamException e) {
-            throw e.getNestedException() instanceof IOException broken
-                    ? broken
-                    : new IOException("an answer that is not XML");
+            throw e.getNestedException() instanceof IOException broken ? broken : notXml();
+        } catch (MissingResourceException e) { // the parser lacks the words for some faults
+            throw notXml();
         }
+    }
+
+    private static IOException notXml() {
+        return new IOException("an answer that ends early or is not XML");
     }
 
     List<Xml> all(String child) {

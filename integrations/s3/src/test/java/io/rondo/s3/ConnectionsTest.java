@@ -147,7 +147,9 @@ class ConnectionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "HTTP/1.1 200\nCONTENT-LENGTH:4\n\nbody",
+                "\r\nHTTP/1.1 200\nCONTENT-LENGTH:4\n\nbody",
+                OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+                OK + "Content-Length:\r\n\t4\r\n\r\nbody",
                 "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK
                         + "Content-Length: 4\r\n\r\nbody",
                 OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
@@ -169,7 +171,7 @@ class ConnectionsTest {
                 "HTTP/1.0 200 OK\r\nContent-Length: 3\r\n\r\ncutting",
                 OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"
             })
-    void aConnectionIsGivenUpIfItsNextAnswerIsInDoubt(String answer) throws IOException {
+    void anOldVersionNoLengthOrBytesBeyondItEndTheConnection(String answer) throws IOException {
         Connections connections = plain(answer);
         assertEquals("cut", get(connections));
         assertEquals("whole", get(connections));
@@ -188,12 +190,20 @@ class ConnectionsTest {
                 OK + "Content-Length:\r\n\r\n",
                 OK + "Content-Length: 99999999999999999999\r\n\r\n",
                 OK + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nab",
+                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
                 OK + "Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n"
             })
     void aHeadThatLeavesItsBodyInDoubtFails(String answer) throws IOException {
         Connections connections = plain(answer);
         assertThrows(IOException.class, () -> send(connections, "GET"));
         assertEquals("whole", get(connections));
+    }
+
+    @Test
+    void aRepeatedHeaderHasItsFirstValue() throws IOException {
+        try (Reads.Body body = send(plain(OK + "ETag:\r\n \"a\"\r\nETag: a\r\n\r\n"), "HEAD")) {
+            assertEquals("\"a\"", body.header("ETag"));
+        }
     }
 
     @Test
@@ -207,7 +217,10 @@ class ConnectionsTest {
                 assertEquals("body", new String(body.bytes().readAllBytes(), US_ASCII));
             }
         }
-        for (String headers : List.of("Long: " + "x".repeat(80_000) + "\r\n", "Many: x\r\n".repeat(1001))) {
+        for (String headers : List.of(
+                "Long: " + "x".repeat(80_000) + "\r\n",
+                "Many: x\r\n".repeat(1001),
+                "A: x\r\n" + " x\r\n".repeat(1001))) {
             answers.add(OK + headers + "Content-Length: 0\r\n\r\n");
             assertThrows(IOException.class, () -> send(connections, "GET"));
         }

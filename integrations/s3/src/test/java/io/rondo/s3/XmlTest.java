@@ -32,10 +32,18 @@ class XmlTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", " ", "secret", "<a><b>secret</b>", "<a></b>", "<!DOCTYPE a [<!ENTITY e 'x'>]><a>&e;</a>"})
+            strings = {
+                "",
+                " ",
+                "secret",
+                "<a><b>secret</b>",
+                "<a></b>",
+                "<!DOCTYPE a [\u0001]><a/>",
+                "<!DOCTYPE a [<!ENTITY e 'x'>]><a>&e;</a>"
+            })
     void otherTextFailsAndIsNotShown(String text) {
         assertEquals(
-                "an answer that is not XML",
+                "an answer that ends early or is not XML",
                 assertThrows(IOException.class, () -> parse(text)).getMessage());
     }
 
