@@ -15,6 +15,7 @@ record ClientReads(S3Client client) implements Reads {
     public Item head(Location object) throws IOException {
         HeadObjectResponse head =
                 client.headObject(request -> request.bucket(object.bucket()).key(object.key()));
+        Refusals.requireNoWebPage(head.contentType(), head.eTag(), object);
         return new Item(object.key(), Answers.present(head.contentLength()), head.eTag(), head.lastModified());
     }
 

@@ -89,6 +89,7 @@ final class DirectReads implements Reads {
     @Override
     public Item head(Location object) throws IOException {
         try (Body answer = send(request(SdkHttpMethod.HEAD, object))) {
+            Refusals.requireNoWebPage(answer.header("Content-Type"), answer.header("ETag"), object);
             return new Item(
                     object.key(),
                     Long.parseLong(answer.header("Content-Length")),
@@ -114,6 +115,7 @@ final class DirectReads implements Reads {
         putIfGiven(request, "max-keys", maxKeys);
         putIfGiven(request, "continuation-token", token);
         try (Body answer = send(request)) {
+            Refusals.requireNoWebPage(answer.header("Content-Type"), answer.header("ETag"), directory);
             return page(Xml.parse(answer.bytes()));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("a listing whose keys, lengths or times cannot be read");

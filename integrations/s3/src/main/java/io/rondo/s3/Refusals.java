@@ -31,9 +31,10 @@ final class Refusals {
 
     private static final String DATE = "Date";
     private static final String BUCKET_REGION = "x-amz-bucket-region";
+    private static final String REDIRECT = "Location";
 
     /** Those of an answer that its wording needs. */
-    static final List<String> HEADERS = List.of(DATE, BUCKET_REGION);
+    static final List<String> HEADERS = List.of(DATE, BUCKET_REGION, REDIRECT);
 
     private Refusals() {}
 
@@ -98,6 +99,17 @@ final class Refusals {
                         + " AWS_SECRET_ACCESS_KEY, or name a profile in AWS_PROFILE and sign in if it needs that.");
     }
 
+    /** Some web servers have a page for every path. A page that is stored in a bucket has an ETag. */
+    static void requireNoWebPage(String contentType, String eTag, Location location) {
+        if (eTag == null && contentType != null && contentType.startsWith("text/html")) {
+            Access access = location.access().to(location.bucket());
+            throw access.advised(RondoException.user(
+                    "bucket-refused",
+                    location + " cannot be read: " + access.server()
+                            + " answers with a web page. Set AWS_ENDPOINT_URL to a server for S3."));
+        }
+    }
+
     static RondoException of(S3Exception e, Access access, Location location, String verb) {
         String start = location + " cannot be " + verb + ": ";
         String server = access.server();
@@ -115,6 +127,11 @@ final class Refusals {
                                     .map(date -> ", where it is " + date)
                                     .orElse("")
                             + ". Set the clock.");
+        } else if (redirect(e).isPresent()) {
+            return RondoException.user(
+                    "bucket-refused",
+                    start + server + " redirects to " + redirect(e).get()
+                            + ". Set AWS_ENDPOINT_URL to the server for S3 itself.");
         } else if (isWrongRegion(e)) {
             return RondoException.user(
                     "bucket-wrong-region",
@@ -141,6 +158,16 @@ final class Refusals {
         return RondoException.user(
                 "bucket-refused",
                 start + server + " answers " + reason(e) + ". Check the path, and that this is a server for S3.");
+    }
+
+    /** That of a web server. S3's own have a code or a region. */
+    private static Optional<String> redirect(S3Exception e) {
+        return header(e, REDIRECT)
+                .filter(any -> e.statusCode() / 100 == 3
+                        && code(e).isEmpty()
+                        && header(e, BUCKET_REGION).isEmpty())
+                .flatMap(AwsConfiguration::parse)
+                .map(url -> url.getScheme() + "://" + url.getAuthority());
     }
 
     private static boolean isWrongRegion(S3Exception e) {

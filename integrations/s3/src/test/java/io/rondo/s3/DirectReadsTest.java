@@ -129,6 +129,29 @@ class DirectReadsTest {
     }
 
     @Test
+    void aWebPageIsNoObject() throws IOException {
+        Reply page = Reply.xml(200, "<html/>").with("Content-Type", "text/html; charset=utf-8");
+        proxy.on(request -> true).answer(page);
+        S3Storage storage = storage("", ObjectServer.REGION, KEY);
+        String outcome = sameAsClient(storage, "a");
+        assertTrue(outcome.contains("answers with a web page"), outcome);
+        assertThrows(RondoException.class, () -> storage.list("s3://bucket"));
+
+        proxy.reset();
+        proxy.on(request -> true).answer(page.with("ETag", "\"stored\""));
+        outcome = sameAsClient(storage, "a");
+        assertTrue(outcome.contains("stored"), outcome);
+    }
+
+    @Test
+    void aRelaysRedirectNamesItsServerAndNoRegion() throws IOException {
+        proxy.on(request -> true)
+                .answer(Reply.xml(301, "<html/>").with("Location", "https://127.0.0.1:1/bucket/a?token=secret"));
+        String outcome = sameAsClient(storage("", ObjectServer.REGION, KEY), "a");
+        assertTrue(outcome.contains("redirects to https://127.0.0.1:1. Set AWS_ENDPOINT_URL"), outcome);
+    }
+
+    @Test
     void aListingThatCannotBeReadIsAskedForAgain() throws IOException {
         List<String> objects = List.of(
                 "<Size>1</Size>",

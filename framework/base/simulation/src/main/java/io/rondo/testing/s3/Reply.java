@@ -36,6 +36,13 @@ public final class Reply {
         return new Reply(status, Map.of("Content-Type", "application/xml", "Content-Length", "" + body.length), body);
     }
 
+    /** The same with a header added or replaced. */
+    public Reply with(String name, String value) {
+        Map<String, String> changed = Http.copy(headers);
+        changed.put(name, value);
+        return new Reply(status, changed, body);
+    }
+
     static Reply read(InputStream in, boolean toHead) throws IOException {
         int status = Integer.parseInt(Http.readLine(in).split(" ", 3)[1]);
         Map<String, String> headers = Http.readHeaders(in);
