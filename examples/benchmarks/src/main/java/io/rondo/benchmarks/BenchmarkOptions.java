@@ -22,7 +22,7 @@ import org.apache.commons.cli.ParseException;
  * @param scale factor for the sizes of inputs
  * @param only prefixes of the names of systems to run
  * @param queries the numbers of the queries of TPC-H to run
- * @param baseline another checkout of Rondo, for the rows small, csv-query and store
+ * @param baseline another checkout of Rondo, for the rows small, csv-query, hadoop-wordcount and store
  * @param resume whether the runs of earlier commands count, see {@link KeptRuns}
  * @param pages the pages to update; a result goes to the first that has its section, or else to the last
  */
@@ -51,7 +51,7 @@ record BenchmarkOptions(
                     null,
                     "baseline",
                     true,
-                    "another checkout of Rondo, which takes part in the rows small, csv-query and store")
+                    "another checkout of Rondo, which takes part in the rows small, csv-query, hadoop-wordcount and store")
             .addOption(
                     null, "resume", false, "count the runs that are kept in the folder, and make only the missing ones")
             .addOption(

@@ -43,6 +43,7 @@ final class BenchmarkTable {
             "skew-even",
             "skew-half",
             "skew-partition",
+            "colliding-keys",
             "postgres",
             "postgres-key",
             "store",
@@ -96,7 +97,7 @@ final class BenchmarkTable {
             case "wordcount-groups" -> groups();
             case "sort" -> sort(name, 10_000_000, true);
             case "sort-100m" -> sort(name, 100_000_000, false);
-            case "hadoop-wordcount" -> hadoop.wordCount(name, text());
+            case "hadoop-wordcount" -> hadoop.wordCount(name, text(), builtBaseline("bin/submit"));
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
             case "secondarysort" ->
@@ -114,6 +115,7 @@ final class BenchmarkTable {
             case "skew-even" -> skew(name, false);
             case "skew-half" -> skew(name, true);
             case "skew-partition" -> skewedPartition(name);
+            case "colliding-keys" -> collidingKeys(name);
             case "store" ->
                 store(name, "none", "Neither side syncs chunks to disk. Rondo syncs its journal, and HDFS does not.");
             case "store-sync" -> store(name, "seal", "Both sides sync chunks and journals before they acknowledge.");
@@ -364,8 +366,26 @@ final class BenchmarkTable {
                 "Count by key, where one of four partitions has nine tenths of the keys, against an even spread.",
                 false,
                 List.of(
-                        systems.rondoProgram("Rondo, even", SkewedCount.class, "even", input),
-                        systems.rondoProgram("Rondo, nine tenths in one part", SkewedCount.class, "skewed", input)));
+                        systems.rondoProgram("Rondo, even", SkewedCount.class, "even", input.toString()),
+                        systems.rondoProgram(
+                                "Rondo, nine tenths in one part", SkewedCount.class, "skewed", input.toString())));
+    }
+
+    private BenchmarkRow collidingKeys(String name) throws IOException {
+        long bytes = scaled(GIGABYTE / 5);
+        return new BenchmarkRow(
+                name,
+                "A sum by 131,072 keys of text, joined with its " + bytes / 1_000_000 + " MB of CSV.",
+                false,
+                List.of(
+                        systems.rondoProgram(
+                                "Rondo, ordinary keys",
+                                KeyTotals.class,
+                                inputs.amounts(bytes, false).toString()),
+                        systems.rondoProgram(
+                                "Rondo, one hashCode",
+                                KeyTotals.class,
+                                inputs.amounts(bytes, true).toString())));
     }
 
     private BenchmarkRow store(String name, String durability, String how) throws IOException, InterruptedException {

@@ -92,25 +92,16 @@ final class SystemCommands {
         return command;
     }
 
-    /** A program of this module, with default settings. */
-    Contender rondoProgram(String system, Class<?> program, String how, Path input) {
+    /** A program of this module, with default settings. Its last argument is the output. */
+    Contender rondoProgram(String system, Class<?> program, String... arguments) {
         Path output = output(system);
         // The jar's name contains the version.
         String command =
                 "\"$0/bin/submit\" --quiet -D rondo.cluster= \"$0\"/.rondo/benchmarks/rondo-benchmarks-*.jar \"$@\"";
-        return new Contender(
-                system,
-                false,
-                List.of(
-                        "bash",
-                        "-c",
-                        command,
-                        root.toString(),
-                        program.getName(),
-                        how,
-                        input.toString(),
-                        output.toString()),
-                output);
+        List<String> words = new ArrayList<>(List.of("bash", "-c", command, root.toString(), program.getName()));
+        words.addAll(List.of(arguments));
+        words.add(output.toString());
+        return new Contender(system, false, words, output);
     }
 
     /** @param arguments a jar and what follows it, up to the output */

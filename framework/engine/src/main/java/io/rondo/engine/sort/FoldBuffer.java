@@ -6,8 +6,8 @@ import io.rondo.engine.segment.SegmentWriter;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codecs;
 import io.rondo.plan.codec.LongValueCodec;
-import io.rondo.plan.shuffle.KeyHash;
 import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.plan.shuffle.TableHash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
@@ -52,8 +52,6 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     private static final long[] MASKS = {
         0, 0xFFL, 0xFFFFL, 0xFFFFFFL, 0xFFFFFFFFL, 0xFFFFFFFFFFL, 0xFFFFFFFFFFFFL, 0xFFFFFFFFFFFFFFL, -1L
     };
-
-    private static final long FACTOR = 0x9E3779B97F4A7C15L;
 
     /** The bits of a hash that are part of the tag; lower bits choose the slot. */
     private static final long HASH = -1L << 40;
@@ -244,14 +242,8 @@ final class FoldBuffer<K, V> implements RecordBuffer<K, V> {
     }
 
     private static long hash(long first, long second, byte[] bytes, int start, int length) {
-        long hash = mix(mix(length * FACTOR ^ first) + second);
-        return length <= INLINE ? hash : hash ^ KeyHash.hash(bytes, start + INLINE, length - INLINE);
-    }
-
-    /** Multiplies, then mixes the upper half into the lower, which chooses the slot. */
-    private static long mix(long bits) {
-        long product = bits * FACTOR;
-        return product ^ product >>> 32;
+        long hash = TableHash.add(TableHash.add(TableHash.SEED + length, first), second);
+        return length <= INLINE ? hash : TableHash.add(hash, bytes, start + INLINE, length - INLINE);
     }
 
     /**

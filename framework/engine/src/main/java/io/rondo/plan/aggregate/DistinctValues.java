@@ -1,12 +1,11 @@
 package io.rondo.plan.aggregate;
 
-import com.dynatrace.hash4j.hashing.Hasher64;
-import com.dynatrace.hash4j.hashing.Hashing;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.Codec;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.ValueCodec;
+import io.rondo.plan.shuffle.TableHash;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -18,7 +17,6 @@ import java.util.Optional;
  * added to another, is no more than its bytes.
  */
 final class DistinctValues implements Accumulator {
-    private static final Hasher64 HASH = Hashing.komihash5_0();
     /** A little less than the limit for a component of a record. */
     private static final int MAX_BYTES = 1_000_000_000;
 
@@ -83,7 +81,7 @@ final class DistinctValues implements Accumulator {
     }
 
     private static int hash(byte[] bytes, int from, int to) {
-        return (int) HASH.hashBytesToLong(bytes, from, to - from);
+        return (int) TableHash.of(bytes, from, to - from);
     }
 
     private static long slot(int hash, int start) {

@@ -12,7 +12,6 @@ import io.rondo.plan.table.Chunks;
 import io.rondo.plan.table.ColumnBuffer;
 import io.rondo.plan.table.Crew;
 import io.rondo.plan.table.JoinTable;
-import io.rondo.plan.table.Scatter;
 import io.rondo.plan.table.Schema;
 import java.io.IOException;
 import java.util.BitSet;
@@ -128,8 +127,8 @@ final class BucketJoin extends ChunkReceiver {
             return bytes > maxBytes;
         }
 
-        void spill(Overflow target, int level) throws IOException {
-            new Scatter(layout.keys(), schema, Overflow.BUCKETS, level).write(rows.columns(), rows.size(), target);
+        void spill(Overflow target) throws IOException {
+            target.write(layout.keys(), schema, rows.columns(), rows.size());
             clear();
         }
 
@@ -153,8 +152,8 @@ final class BucketJoin extends ChunkReceiver {
 
         void addRight(ByteView chunk) throws IOException {
             if (right.fills(chunk)) {
-                rightFiles = rightFiles == null ? new Overflow(host) : rightFiles;
-                right.spill(rightFiles, level);
+                rightFiles = rightFiles == null ? new Overflow(host, level, chunk) : rightFiles;
+                right.spill(rightFiles);
             }
         }
 
@@ -162,8 +161,8 @@ final class BucketJoin extends ChunkReceiver {
             if (rightFiles == null) {
                 probe.use(tableOfRight(), type);
             } else {
-                right.spill(rightFiles, level);
-                leftFiles = new Overflow(host);
+                right.spill(rightFiles);
+                leftFiles = rightFiles.cutAlike();
                 left.clear();
             }
         }
@@ -172,7 +171,7 @@ final class BucketJoin extends ChunkReceiver {
             if (leftFiles == null) {
                 probe.accept(decodeLeft(chunk));
             } else if (left.fills(chunk)) {
-                left.spill(leftFiles, level);
+                left.spill(leftFiles);
             }
         }
 
@@ -181,7 +180,7 @@ final class BucketJoin extends ChunkReceiver {
             if (leftFiles == null) {
                 return;
             }
-            left.spill(leftFiles, level);
+            left.spill(leftFiles);
             long all = 0;
             for (int number = 0; number < Overflow.BUCKETS; number++) {
                 all += rightFiles.bytes(number);

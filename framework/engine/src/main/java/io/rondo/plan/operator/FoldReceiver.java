@@ -7,7 +7,6 @@ import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.table.Chunks;
 import io.rondo.plan.table.ColumnBuffer;
 import io.rondo.plan.table.FoldTable;
-import io.rondo.plan.table.Scatter;
 import java.io.IOException;
 import java.util.List;
 
@@ -83,13 +82,13 @@ final class FoldReceiver extends ChunkReceiver {
                 table.merge(part, columns, batch.rows(), batch.count(), batch.enter(host.cursor()));
             }
             if (level <= Overflow.MAX_LEVEL && table.size() > 1 && table.bytes() > maxBytes) {
+                overflow = overflow == null ? new Overflow(host, level, chunk) : overflow;
                 spill();
             }
         }
 
         private void spill() throws IOException {
-            overflow = overflow == null ? new Overflow(host) : overflow;
-            new Scatter(keys, table.schema(), Overflow.BUCKETS, level).write(table.columns(), table.size(), overflow);
+            overflow.write(keys, table.schema(), table.columns(), table.size());
             table.clear();
         }
 

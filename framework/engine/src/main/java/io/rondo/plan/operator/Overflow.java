@@ -1,8 +1,11 @@
 package io.rondo.plan.operator;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.plan.batch.Column;
+import io.rondo.plan.loop.Shape;
 import io.rondo.plan.table.ChunkFile;
 import io.rondo.plan.table.Scatter;
+import io.rondo.plan.table.Schema;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -15,9 +18,31 @@ final class Overflow implements Scatter.Buckets, Closeable {
 
     private final BatchHost host;
     private final ChunkFile[] files = new ChunkFile[BUCKETS];
+    private final long seed;
 
-    Overflow(BatchHost host) {
+    /**
+     * The cut depends on the rows at which the bucket became too large. So a task that runs again cuts alike, and yet
+     * nobody can prepare keys that every cut leaves together.
+     *
+     * @param level how often the rows have been cut
+     * @param last the chunk that did not fit
+     */
+    Overflow(BatchHost host, int level, ByteView last) {
+        this(host, (long) level << Integer.SIZE ^ last.hashCode());
+    }
+
+    private Overflow(BatchHost host, long seed) {
         this.host = host;
+        this.seed = seed;
+    }
+
+    /** Empty files that get each key in the same bucket, for the other side of a join. */
+    Overflow cutAlike() {
+        return new Overflow(host, seed);
+    }
+
+    void write(Shape keys, Schema schema, Column[] columns, int size) throws IOException {
+        Scatter.ofCut(keys, schema, BUCKETS, seed).write(columns, size, this);
     }
 
     @Override

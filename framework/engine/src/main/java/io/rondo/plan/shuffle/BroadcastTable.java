@@ -95,7 +95,7 @@ public final class BroadcastTable {
             tail.writeLength(valueLength);
             tail.write(key, 0, keyLength);
             tail.write(value, valueOffset, valueLength);
-            slots.add(KeyHash.hash(key, 0, keyLength) << Integer.SIZE | Integer.toUnsignedLong(address));
+            slots.add(TableHash.of(key, 0, keyLength) << Integer.SIZE | Integer.toUnsignedLong(address));
             records++;
         }
 
@@ -258,7 +258,7 @@ public final class BroadcastTable {
             }
             encoded.position = 0;
             keyCodec.write(key, encoded);
-            int hash = (int) KeyHash.hash(encoded.bytes, 0, encoded.position);
+            int hash = (int) TableHash.of(encoded.bytes, 0, encoded.position);
             address = (int) slots[slot(hash, encoded.bytes, 0, encoded.position, entry)];
             return hasNext();
         }
@@ -278,7 +278,7 @@ public final class BroadcastTable {
                 ends[i + 1] = encoded.position;
             }
             for (int i = 0; i < count; i++) {
-                hashes[i] = (int) KeyHash.hash(encoded.bytes, ends[i], ends[i + 1] - ends[i]);
+                hashes[i] = (int) TableHash.of(encoded.bytes, ends[i], ends[i + 1] - ends[i]);
             }
             for (int i = 0; i < count; i++) {
                 places[i] = (int) slots[hashes[i] & slots.length - 1];

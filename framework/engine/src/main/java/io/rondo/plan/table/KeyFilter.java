@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Tells which rows may have a partner in the other side of a join, so that the rest need not be shuffled. It is a Bloom
- * filter in which each key has three bits of one word, and so costs one access to memory. Immutable.
+ * filter in which each key has three bits of one word, and so costs one access to memory. Its hash is the same in
+ * every JVM, so a task that runs again sends the same rows. Immutable.
  */
 public final class KeyFilter {
     private static final int MAX_WORDS = 1 << 20;
@@ -40,7 +41,7 @@ public final class KeyFilter {
      * @param hashes any array for a batch
      */
     public int passing(Column[] keys, int[] rows, int count, int[] passed, long[] hashes) {
-        KeyHashes.hash(shape, keys, rows, count, hashes);
+        KeyHashes.SHARED.hash(shape, keys, rows, count, hashes);
         int found = 0;
         for (int i = 0; i < count; i++) {
             long missing = bitsOf(hashes[i]) & ~words[(int) hashes[i] & (words.length - 1)];
@@ -70,7 +71,7 @@ public final class KeyFilter {
         public void add(ByteView chunk) {
             keys.clear();
             chunks.decode(chunk, keys);
-            KeyHashes.hash(shape, keys.columns, rows, keys.size(), hashes);
+            KeyHashes.SHARED.hash(shape, keys.columns, rows, keys.size(), hashes);
             for (int i = 0; i < keys.size(); i++) {
                 words[(int) hashes[i] & (MAX_WORDS - 1)] |= bitsOf(hashes[i]);
             }

@@ -2,6 +2,7 @@ package io.rondo.plan.table;
 
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.loop.Shape;
+import io.rondo.plan.shuffle.TableHash;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -11,8 +12,20 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
 
-/** Hashes keys that lie in columns. A key has the same hash in every JVM, since that chooses its partition. */
+/**
+ * Hashes keys that lie in columns. A <em>quick</em> hash takes a string by its {@code hashCode}, which the string
+ * remembers, and adds up the parts of a time or a UUID, so anybody can make keys that collide. A <em>thorough</em> one
+ * takes each character and part, and keys that collide under one seed do not under another.
+ */
 public final class KeyHashes {
+    /** Chooses partitions, so it is the same in every JVM and in every release. */
+    static final KeyHashes SHARED = new KeyHashes(0, false);
+
+    /** For tables in memory that notice collisions, and then change to {@link #THOROUGH}. See {@link TableHash}. */
+    static final KeyHashes QUICK = new KeyHashes(TableHash.SEED, false);
+
+    static final KeyHashes THOROUGH = thorough(TableHash.SEED);
+
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
     private static final long NULL = 0x5851F42D4C957F2DL;
 
@@ -26,7 +39,17 @@ public final class KeyHashes {
             Instant.class,
             UUID.class);
 
-    private KeyHashes() {}
+    private final long seed;
+    private final boolean thorough;
+
+    private KeyHashes(long seed, boolean thorough) {
+        this.seed = seed;
+        this.thorough = thorough;
+    }
+
+    static KeyHashes thorough(long seed) {
+        return new KeyHashes(mix(seed), true);
+    }
 
     /** Whether tables can have keys of this shape. */
     public static boolean supports(Shape keys) {
@@ -42,14 +65,16 @@ public final class KeyHashes {
     }
 
     /** Puts the hash of each listed row at the row's place in the list. */
-    static void hash(Shape shape, Column[] keys, int[] rows, int count, long[] hashes) {
-        Arrays.fill(hashes, 0, count, 0);
+    void hash(Shape shape, Column[] keys, int[] rows, int count, long[] hashes) {
+        Arrays.fill(hashes, 0, count, seed);
         for (int i = 0; i < shape.width() - (shape.isRecord() ? 1 : 0); i++) {
             Column column = keys[i];
             if (column.numbers != null && column.nulls == null) {
                 addNumbers(column.numbers, rows, count, hashes);
             } else if (column.numbers != null) {
                 addNullable(column, rows, count, hashes);
+            } else if (thorough) {
+                addThoroughly(column.objects, rows, count, hashes);
             } else if (shape.columns().get(i) == String.class) {
                 addStrings(column.objects, rows, count, hashes);
             } else {
@@ -64,9 +89,9 @@ public final class KeyHashes {
         }
     }
 
-    private static void addNullable(Column column, int[] rows, int count, long[] hashes) {
+    private void addNullable(Column column, int[] rows, int count, long[] hashes) {
         for (int i = 0; i < count; i++) {
-            hashes[i] = mix(hashes[i] + (column.nulls[rows[i]] ? NULL : column.numbers[rows[i]]));
+            hashes[i] = mix(hashes[i] + (column.nulls[rows[i]] ? NULL + seed : column.numbers[rows[i]]));
         }
     }
 
@@ -81,6 +106,25 @@ public final class KeyHashes {
         for (int i = 0; i < count; i++) {
             hashes[i] = mix(hashes[i] + bitsOf(objects[rows[i]]));
         }
+    }
+
+    private void addThoroughly(Object[] objects, int[] rows, int count, long[] hashes) {
+        for (int i = 0; i < count; i++) {
+            hashes[i] = mix(withParts(hashes[i], objects[rows[i]]));
+        }
+    }
+
+    private long withParts(long hash, Object key) {
+        if (key instanceof String text) {
+            return TableHash.add(hash, text);
+        } else if (key instanceof Instant time) {
+            return TableHash.add(TableHash.add(hash, time.getEpochSecond()), time.getNano());
+        } else if (key instanceof LocalDateTime time) {
+            return withParts(withParts(hash, time.toLocalDate()), time.toLocalTime());
+        } else if (key instanceof UUID id) {
+            return TableHash.add(TableHash.add(hash, id.getMostSignificantBits()), id.getLeastSignificantBits());
+        }
+        return TableHash.add(hash, key == null ? NULL + seed : bitsOf(key));
     }
 
     /** Java does not specify the hash codes of these classes. */

@@ -210,7 +210,7 @@ abstract class KeyIndex {
 
         private void insert(int from, int to, int[] numbers) {
             long[] hashes = new long[to - from];
-            KeyHashes.hash(shape, known, Arrays.copyOfRange(knownRows, from, to), hashes.length, hashes);
+            KeyHashes.THOROUGH.hash(shape, known, Arrays.copyOfRange(knownRows, from, to), hashes.length, hashes);
             System.arraycopy(hashes, 0, knownHashes, from, hashes.length);
             for (int i = from; i < to; i++) {
                 numbers[i] = claim(i);
@@ -267,7 +267,7 @@ abstract class KeyIndex {
 
         /** Lists the rows that pass the filter, and their hashes. */
         private int candidates(Column[] keys, int[] rows, int count, int[] passed, long[] hashes) {
-            KeyHashes.hash(shape, keys, rows, count, hashes);
+            KeyHashes.THOROUGH.hash(shape, keys, rows, count, hashes);
             int found = 0;
             for (int i = 0; i < count; i++) {
                 long hash = hashes[i];

@@ -16,7 +16,7 @@ public final class Scatter {
     private final Shape keys;
     private final Chunks chunks;
     private final int buckets;
-    private final int level;
+    private final KeyHashes function;
     private final int[] batch = new int[Column.BATCH_ROWS];
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int arrayBytes;
@@ -24,15 +24,21 @@ public final class Scatter {
     private int[] bucketOf = {};
     private int[] sorted = {};
 
-    /**
-     * @param schema begins with the columns of the keys
-     * @param level 0 for a shuffle, and 1 more each time that one of its buckets is cut again
-     */
-    public Scatter(Shape keys, Schema schema, int buckets, int level) {
+    /** @param schema begins with the columns of the keys */
+    public static Scatter ofShuffle(Shape keys, Schema schema, int buckets) {
+        return new Scatter(keys, schema, buckets, KeyHashes.SHARED);
+    }
+
+    /** Cuts a bucket again that is too large. Equal keys stay together under one seed. */
+    public static Scatter ofCut(Shape keys, Schema schema, int buckets, long seed) {
+        return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed));
+    }
+
+    private Scatter(Shape keys, Schema schema, int buckets, KeyHashes function) {
         this.keys = keys;
         this.chunks = new Chunks(schema);
         this.buckets = buckets;
-        this.level = level;
+        this.function = function;
         this.arrayBytes = schema.arrayBytes();
     }
 
@@ -67,14 +73,14 @@ public final class Scatter {
         return rows * (arrayBytes + JoinTable.ROW_OVERHEAD) + chunks.objectBytes();
     }
 
-    /** Tables use the lower half of a hash, so a bucket is chosen by the upper half of one more mix. */
+    /** A {@link KeyFilter} uses the bits of the hash itself, so a bucket is chosen by those of one more mix. */
     private void choose(Column[] columns, int from, int count, int[] counts) {
         for (int i = 0; i < count; i++) {
             batch[i] = from + i;
         }
-        KeyHashes.hash(keys, columns, batch, count, hashes);
+        function.hash(keys, columns, batch, count, hashes);
         for (int i = 0; i < count; i++) {
-            int bucket = (int) ((KeyHashes.mix(hashes[i] + level) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
+            int bucket = (int) ((KeyHashes.mix(hashes[i]) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
             bucketOf[from + i] = bucket;
             counts[bucket + 1]++;
         }

@@ -68,7 +68,7 @@ class BroadcastTableTest {
         Map<Integer, String> seen = new HashMap<>();
         for (int i = 0; ; i++) {
             String key = "" + i;
-            String other = seen.put((int) KeyHash.hash(bytes(key), 0, key.length()), key);
+            String other = seen.put((int) TableHash.of(bytes(key), 0, key.length()), key);
             if (other != null) {
                 return List.of(other, key);
             }

@@ -3,6 +3,7 @@ package io.rondo.mapreduce.shuffle;
 import io.rondo.engine.sort.KeySort;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.codec.EncodedOrder;
+import io.rondo.plan.shuffle.TableHash;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -39,8 +40,6 @@ final class KeyTable<K, V> implements KeySort.Keys {
     private static final int VALUE_LENGTH = 8;
     private static final int VALUE = 12;
 
-    /** The odd number next to 2^64 divided by the golden ratio, which spreads each bit over those above it. */
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
     /** Bytes for each key in the slots, and in the arrays for sorting. */
     private static final int KEY_MEMORY = 48;
 
@@ -192,18 +191,7 @@ final class KeyTable<K, V> implements KeySort.Keys {
     }
 
     private int hash(int at, int length, int partition) {
-        long hash = (long) partition << Integer.SIZE | length;
-        int done = 0;
-        for (; length - done >= Long.BYTES; done += Long.BYTES) {
-            hash = mix(hash, word(at + done));
-        }
-        hash = mix(hash, word(at + done) & firstBytes(length - done));
-        return (int) (hash * SPREAD >>> Integer.SIZE);
-    }
-
-    private static long mix(long hash, long word) {
-        long product = (hash ^ word) * SPREAD;
-        return product ^ product >>> Integer.SIZE;
+        return (int) TableHash.add(TableHash.SEED + partition, arena.bytes, at, length);
     }
 
     private boolean same(int a, int b, int length) {

@@ -1,10 +1,10 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.plan.shuffle.TableHash;
 import java.util.Arrays;
 
 /** Numbers the distinct values of a column in the order in which they come. A hash table with linear probing. */
 final class NumberDictionary {
-    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
     /** Slots for each entry at least. A sparse table spares most lookups a mispredicted branch. */
     private static final int SPREAD = 4;
 
@@ -51,9 +51,8 @@ final class NumberDictionary {
         return to;
     }
 
-    /** Folds the halves first, since round doubles differ in their upper bits only. */
     private static int hash(long value, int shift) {
-        return (int) ((value ^ value >>> Integer.SIZE) * GOLDEN_RATIO >>> shift);
+        return (int) (TableHash.add(TableHash.SEED, value) >>> shift);
     }
 
     private void grow() {
