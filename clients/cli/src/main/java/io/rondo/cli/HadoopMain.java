@@ -24,17 +24,22 @@ final class HadoopMain {
     private static final String OWN_INPUT = "Its input format decides what is read, and how.";
 
     /** Options and settings that have no meaning for such a class, with what to do instead. */
-    private static final Map<String, String> OPTIONS = new TreeMap<>(Map.of(
-            "overwrite", "Remove the output first.",
-            "append", OWN_OUTPUT,
-            "overwrite-partitions", OWN_OUTPUT,
-            "rejects", OWN_INPUT,
-            "max-rejects", OWN_INPUT,
-            "incremental", OWN_INPUT,
-            "changed-files", OWN_INPUT,
-            "explain", "Its jobs are known only when it runs.",
-            "detach", "It runs in this process. On a cluster, the jobs that it does not wait for go on without it.",
-            "json", "Standard output is its own. On a cluster, bin/jobs --json show JOB describes each job."));
+    private static final Map<String, String> OPTIONS = new TreeMap<>(Map.ofEntries(
+            Map.entry("overwrite", "Remove the output first."),
+            Map.entry("append", OWN_OUTPUT),
+            Map.entry("overwrite-partitions", OWN_OUTPUT),
+            Map.entry("rejects", OWN_INPUT),
+            Map.entry("max-rejects", OWN_INPUT),
+            Map.entry("incremental", OWN_INPUT),
+            Map.entry("changed-files", OWN_INPUT),
+            Map.entry("min-age", OWN_INPUT),
+            Map.entry("fail-on-warning", "Its jobs log warnings as on Hadoop."),
+            Map.entry("explain", "Its jobs are known only when it runs."),
+            Map.entry(
+                    "detach",
+                    "It runs in this process. On a cluster, the jobs that it does not wait for go on without it."),
+            Map.entry(
+                    "json", "Standard output is its own. On a cluster, bin/jobs --json show JOB describes each job.")));
 
     private static final Map<SettingKey, String> SETTINGS = new TreeMap<>(Map.of(
             SettingKey.REDUCERS, "Set mapreduce.job.reduces.",
@@ -45,7 +50,8 @@ final class HadoopMain {
             SettingKey.REJECTS, OWN_INPUT,
             SettingKey.MAX_REJECTS, OWN_INPUT,
             SettingKey.INCREMENTAL, OWN_INPUT,
-            SettingKey.CHANGED_FILES, OWN_INPUT));
+            SettingKey.CHANGED_FILES, OWN_INPUT,
+            SettingKey.MIN_AGE, OWN_INPUT));
 
     private HadoopMain() {}
 

@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.JsonObject;
@@ -18,11 +19,13 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobWait;
+import io.rondo.plan.CountedWarnings;
 import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The documents about jobs that {@code --json} prints, each on one line. Fields may be added, but never renamed or
@@ -31,9 +34,14 @@ import java.util.function.Function;
 final class JobJson {
     private JobJson() {}
 
-    /** The state of a running or finished job. */
+    /** The state of a running or finished job, with its warnings and those of this command. */
     static String job(JobStatus status, List<OutputTarget> outputs) {
-        return Json.of(fields(status, outputs));
+        return Json.of(fields(status, outputs)
+                .with(
+                        "warnings",
+                        Stream.concat(Warnings.ofCommand().stream(), CountedWarnings.of(status.counters()).stream())
+                                .distinct()
+                                .toList()));
     }
 
     private static JsonObject fields(JobStatus status, List<OutputTarget> outputs) {
@@ -67,6 +75,7 @@ final class JobJson {
         if (status.counters().containsKey(CounterNames.REJECTED_ROWS)) {
             fields.with("rejects", status.counters().get(CounterNames.REJECTED_ROWS));
         }
+        fields.with("warnings", CountedWarnings.of(status.counters()));
         if (IdleRuns.isIdle(status.job())) {
             fields.with("nothingNew", true);
         }
@@ -116,6 +125,7 @@ final class JobJson {
         fields.with(
                 "jobs",
                 jobs.stream().map(job -> fields(job.status(), job.outputs())).toList());
+        fields.with("warnings", Warnings.ofCommand());
         if (end.failure() != null) {
             fields.with("failure", failure(end.failure()));
         }
@@ -124,7 +134,10 @@ final class JobJson {
 
     /** The id of a job that was submitted with {@code --detach}. */
     static String submitted(String job) {
-        return Json.of(Map.of("job", job));
+        return new JsonObject()
+                .with("job", job)
+                .with("warnings", Warnings.ofCommand())
+                .toString();
     }
 
     /** A command that a signal or {@code System.exit} ended without the end of a job, with the fields of a refusal. */

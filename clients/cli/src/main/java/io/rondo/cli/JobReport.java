@@ -21,10 +21,8 @@ import io.rondo.plan.CounterNames;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Formats jobs as text for people. */
@@ -64,29 +62,6 @@ final class JobReport {
             return text.toString();
         }
         return FailureText.of(status);
-    }
-
-    /** A warning if the job has guessed the character set of an input. */
-    static Optional<String> guessedCharset(JobStatus status) {
-        long rows = status.counters().getOrDefault(CounterNames.WINDOWS_1252_ROWS, 0L);
-        if (rows == 0) {
-            return Optional.empty();
-        }
-        List<String> files = new ArrayList<>();
-        long elsewhere = rows;
-        for (var counter : new TreeMap<>(status.counters()).entrySet()) {
-            if (counter.getKey().startsWith(CounterNames.WINDOWS_1252_FILE)) {
-                files.add(counter.getKey().substring(CounterNames.WINDOWS_1252_FILE.length()));
-                elsewhere -= counter.getValue();
-            }
-        }
-        return Optional.of(String.format(
-                Locale.ROOT,
-                "Text that is not UTF-8 was read as Windows-1252, in %,d %s of %s. To name the character set, use"
-                        + " CsvOptions.withCharset or -D rondo.csv=charset=NAME.",
-                rows,
-                rows == 1 ? "row" : "rows",
-                files.isEmpty() ? "CSV" : String.join(", ", files) + (elsewhere > 0 ? " and other files" : "")));
     }
 
     private static void append(StringBuilder text, String label, String value) {

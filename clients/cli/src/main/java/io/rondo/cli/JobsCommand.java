@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Json;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Actions;
@@ -17,6 +18,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.CountedWarnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -223,6 +225,7 @@ final class JobsCommand extends ClusterCommand {
 
     private ExitCode end(JobStatus end, JobClient jobs, boolean json) {
         List<OutputTarget> outputs = jobs.show(end.job()).submission().outputs();
+        CountedWarnings.of(end.counters()).forEach(Warnings::give);
         print(json ? JobJson.job(end, outputs) : JobReport.ending(end, outputs));
         return JobReport.exitCode(end);
     }

@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Terminal;
 import io.rondo.client.JobFailed;
 import io.rondo.client.engine.Engine;
@@ -10,6 +11,7 @@ import io.rondo.engine.planner.JobRequest;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.CountedWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +86,7 @@ final class ReportingEngine extends ForwardingEngine {
             job.display().end();
             running.remove(status.job());
             ended.add(new Ended(status, job.outputs()));
-            JobReport.guessedCharset(status).ifPresent(System.err::println);
+            CountedWarnings.of(status.counters()).forEach(Warnings::give);
             if (!quiet && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));
             }

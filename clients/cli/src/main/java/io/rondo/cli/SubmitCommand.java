@@ -4,6 +4,7 @@ import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.base.time.Clock;
 import io.rondo.cli.source.ProgramPacker;
@@ -99,8 +100,11 @@ public final class SubmitCommand extends Command {
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(
                 option("changed-files", "fail|skip|read", "what to do with a file that has changed since it was read"));
+        options.addOption(
+                option("min-age", "TIME", "leave new files for a later run until they are so old, such as 5m"));
+        options.addOption(option("fail-on-warning", null, "fail at a warning, before anything is committed"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
-        options.addOption(option("quiet", null, "print nothing but errors"));
+        options.addOption(option("quiet", null, "print nothing but errors and warnings"));
 
         options.addOption(option(
                 "detach",
@@ -171,9 +175,18 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("changed-files")) {
             engine.put(SettingKey.CHANGED_FILES.key(), line.getOptionValue("changed-files"));
         }
+        if (line.hasOption("min-age")) {
+            engine.put(SettingKey.MIN_AGE.key(), line.getOptionValue("min-age"));
+        }
+        if (line.hasOption("fail-on-warning")) {
+            engine.put(SettingKey.FAIL_ON_WARNING.key(), "true");
+        }
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
-            Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
+            try (Warnings.Watch warnings = Warnings.watch(settings.flag(SettingKey.FAIL_ON_WARNING))) {
+                Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
+                warnings.check(List.of());
+            }
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
@@ -380,7 +393,7 @@ public final class SubmitCommand extends Command {
             JobResult result = job.await();
             boolean sifted = result.nothingNew() || result.counters().containsKey(CounterNames.REJECTED_ROWS);
             if (!sifted && run.line().hasOption("rejects") && !run.line().hasOption("quiet")) {
-                System.err.println("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
+                Warnings.give("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
             }
         } catch (JobFailed e) {
             exit = JobReport.exitCode(run.engine().endOf(e));
@@ -458,7 +471,7 @@ public final class SubmitCommand extends Command {
     }
 
     private static void warnOfNoEffect(String key) {
-        System.err.println("-D " + key + " has no effect on a running cluster. Its daemons read it when they start;"
+        Warnings.give("-D " + key + " has no effect on a running cluster. Its daemons read it when they start;"
                 + " bin/settings daemons shows their values.");
     }
 }

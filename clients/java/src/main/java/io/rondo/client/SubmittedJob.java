@@ -1,9 +1,11 @@
 package io.rondo.client;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.plan.CountedWarnings;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -43,6 +45,7 @@ record SubmittedJob(Connection connection, String id) implements Job {
         if (status.state() != JobState.SUCCEEDED) {
             throw JobFailed.of(status);
         }
+        CountedWarnings.of(status.counters()).forEach(Warnings::give);
         return new JobResult(id, status.counters());
     }
 

@@ -18,6 +18,7 @@ import io.rondo.iceberg.TableReadingTest.Item;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
+import io.rondo.plan.CountedWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,36 @@ class TableJobsTest {
         RondoException refusal = assertThrows(RondoException.class, () -> cluster.submit(newIds(address, "out")));
         assertEquals(ErrorKind.USER, refusal.kind());
         assertTrue(refusal.getMessage().contains("only appends"), refusal.getMessage());
+    }
+
+    record Word(String word) {}
+
+    static final class NewWords implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            IcebergTable table =
+                    new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.words");
+            plan.read(Text.lines(args.get(2)).incremental(args.get(3)))
+                    .map(Word::new)
+                    .write(table.overwritePartitions(Word.class).creatingTable("word"));
+        }
+    }
+
+    @Test
+    void anIncrementalJobReportsThePartitionsWithRowsThatItReplaces(MiniCluster cluster) throws Exception {
+        TestCatalog address = TestCatalog.sqlite(directory);
+        Path in = Files.createDirectory(directory.resolve("in"));
+        TestJob job = TestJob.of(
+                NewWords.class,
+                address.uri(),
+                address.warehouse(),
+                in.toUri(),
+                directory.resolve("position").toUri());
+        Files.writeString(in.resolve("1"), "mon\n");
+        assertEquals(List.of(), CountedWarnings.of(cluster.run(job).counters()));
+        Files.writeString(in.resolve("2"), "tue\nmon\n");
+        String warning = CountedWarnings.of(cluster.run(job).counters()).get(0);
+        assertTrue(warning.contains(" at word=mon, but"), warning);
     }
 
     private TestJob newIds(TestCatalog address, String output) {

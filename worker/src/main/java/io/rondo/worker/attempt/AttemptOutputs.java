@@ -6,6 +6,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.OutputTransactions.UnpublishedFile;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.resources.AttemptTimer.Work;
@@ -54,10 +55,12 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobSubmission submission;
+    private final boolean incremental;
     private final FileStore store;
     private final Storages storages;
     private final Path scratch;
     private final TaskOutputs writers;
+    private final ReplacedPartitions replaced = new ReplacedPartitions();
     private final DiskWaits closing = new DiskWaits();
     /** One for each closed file, by the turn in which its writer closed it: the disk's order differs between runs. */
     private final Map<Integer, OutputFiles> files = new ConcurrentSkipListMap<>();
@@ -74,12 +77,14 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
             RunningAttempt attempt,
             StageGraph graph,
             JobSubmission submission,
+            boolean incremental,
             FileStore store,
             Storages storages,
             Path scratch) {
         this.attempt = attempt;
         this.id = attempt.id();
         this.submission = submission;
+        this.incremental = incremental;
         this.store = store;
         this.storages = storages;
         this.scratch = scratch;
@@ -138,7 +143,33 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     @Override
     public OutputFile create(int output, String path) throws IOException {
         OutputTarget target = submission.outputs().get(output);
+        if (incremental && target.kept() == Kept.OTHER_PARTITIONS) {
+            replaced.writesTo(storages.of(target.uri()), directoryOf(target, path));
+        }
         return new TimedOutputFile(listed(output, privateFile(target, path)), attempt.timer());
+    }
+
+    private String directoryOf(OutputTarget target, String path) {
+        if (!path.contains("/")) {
+            return target.uri();
+        }
+        String partition = path.substring(0, path.lastIndexOf('/'));
+        if (target.inStore()) {
+            return target.uri() + "/" + partition;
+        }
+        return storages.of(target.uri()) instanceof BucketStorage bucket
+                ? bucket.resolve(target.uri(), partition)
+                : storages.output(target.uri()).resolve(target.uri(), partition);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return incremental;
+    }
+
+    @Override
+    public void replaces(String partition) {
+        replaced.add(partition);
     }
 
     @Override
@@ -266,10 +297,11 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         };
     }
 
-    /** Makes all files durable and lists them. */
+    /** Makes all files durable and lists them. Adds to the counters what only the last files tell. */
     TaskManifest prepare(Map<String, Long> counters) throws IOException {
         attempt.timer().switchTo(Work.WRITING);
         Map<Integer, String> receipts = writers.prepare();
+        replaced.count(counters);
         closing.await();
         ended = true;
         aborts.clear();

@@ -2,6 +2,9 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.planner.ReplacedInput;
 import io.rondo.engine.resources.AttemptTimer.Work;
@@ -15,6 +18,7 @@ import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.CountedWarnings;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.batch.BatchWriter;
 import io.rondo.plan.format.RecordLimit;
@@ -62,6 +66,7 @@ final class TaskAttempt implements TaskHost {
     private final Map<String, Long> countedBySteps = new HashMap<>();
     private TaskInput input;
     private MapOutputFile mapOutput;
+    private Warnings.Watch warnings;
 
     TaskAttempt(RunningAttempt attempt, JobCode code, AttemptServices services) {
         this.attempt = attempt;
@@ -75,8 +80,14 @@ final class TaskAttempt implements TaskHost {
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
         this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
-        this.outputs =
-                new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
+        this.outputs = new AttemptOutputs(
+                attempt,
+                graph,
+                code.submission(),
+                !code.file().positions().isEmpty(),
+                services.store(),
+                services.storages(),
+                scratch);
         this.context = new AttemptContext(
                 attempt,
                 code,
@@ -89,7 +100,12 @@ final class TaskAttempt implements TaskHost {
 
     Report run() throws Exception {
         RecordLimit.Use limit = RecordLimits.use(code.submission().settings());
+        warnings = Warnings.watch(
+                Settings.ofJob(SettingKey.FAIL_ON_WARNING, code.submission().settings())
+                        .flag(SettingKey.FAIL_ON_WARNING));
+        Warnings.Watch watch = warnings;
         try (limit;
+                watch;
                 memory;
                 shuffles;
                 outputs) {
@@ -188,6 +204,7 @@ final class TaskAttempt implements TaskHost {
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(attempt.times()); // finishing the files may take most of the time
         }
+        warnings.check(CountedWarnings.of(counters));
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
         if (output == null) {
             return new Report.Prepared(id, manifest, counters);

@@ -11,6 +11,7 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Lookup;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
@@ -240,6 +241,79 @@ class IncrementalTest {
         assertEquals(
                 JobState.SUCCEEDED,
                 cluster.run(OwnCopy.class, 0, path("in"), position, path("out")).state());
+    }
+
+    private Jobs strict() {
+        return rondo.incremental(position).setting("rondo.fail-on-warning", "true");
+    }
+
+    private void assertWarns(String words) {
+        JobFailed failure = assertThrows(JobFailed.class, () -> run(strict(), Copy.class, path("in")));
+        assertEquals("warning", failure.code());
+        assertTrue(failure.getMessage().contains(words), failure.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"._COPYING_", ".filepart", ".TMP"})
+    void anUploadIsReadOnceItHasItsName(String suffix) throws Exception {
+        put("in/a", "1\n");
+        Path upload = put("in/b" + suffix, "12");
+        assertEquals("1", run(strict(), Copy.class, path("in")));
+        assertEquals("nothing new", copy());
+        Files.move(put("in/b" + suffix, "1234\n"), upload.resolveSibling("b"));
+        assertEquals("1234", run(strict(), Copy.class, path("in")));
+    }
+
+    @Test
+    void aFileThatKeepsATemporaryNameIsReportedUnlessThePathAsksForIt() throws Exception {
+        Files.setLastModifiedTime(put("in/a.part", "1\n"), FileTime.fromMillis(1_000));
+        assertWarns("a.part");
+        assertEquals("1", run(strict(), Copy.class, path("in") + "/*.part"));
+    }
+
+    @Test
+    void aYoungFileWaitsAlsoIfItWasReadBefore() throws Exception {
+        Jobs patient =
+                rondo.incremental(position).setting("rondo.min-age", "1h").setting("rondo.changed-files", "read");
+        Path first = put("in/a", "1\n");
+        assertEquals("nothing new", run(patient, Copy.class, path("in")));
+        Files.setLastModifiedTime(first, FileTime.fromMillis(1_000));
+        Path second = put("in/b", "2\n");
+        assertEquals("1", run(patient, Copy.class, path("in")));
+        put("in/a", "1\n3\n");
+        Files.setLastModifiedTime(second, FileTime.fromMillis(2_000));
+        assertEquals("2", run(patient, Copy.class, path("in")));
+        Files.setLastModifiedTime(first, FileTime.fromMillis(3_000));
+        assertEquals("1,3", run(patient, Copy.class, path("in")));
+    }
+
+    @Test
+    void aLinkToANewFileIsReportedButFilesOfOneLengthAndTimeAreNot() throws Exception {
+        Files.setLastModifiedTime(put("in/a", "1\n"), FileTime.fromMillis(1_000));
+        Files.setLastModifiedTime(put("in/b", "2\n"), FileTime.fromMillis(1_000));
+        assertEquals("1,2", run(strict(), Copy.class, path("in")));
+        Files.createSymbolicLink(directory.resolve("in/latest"), put("in/c", "3\n"));
+        assertWarns("in/latest (as ");
+    }
+
+    static final class ByLine implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)))
+                    .write(Text.values(args.get(1)).mode(SaveMode.OVERWRITE_PARTITIONS), line -> line.substring(0, 3));
+        }
+    }
+
+    @Test
+    void replacingAPartitionInTheStoreIsReported() throws Exception {
+        String out = "rondo:/" + UUID.randomUUID();
+        put("in/a", "mon day\n");
+        strict().run(ByLine.class, path("in"), out);
+        put("in/b", "tuesday!\n");
+        strict().run(ByLine.class, path("in"), out);
+        put("in/c", "mon day\nmon day\n");
+        JobFailed late = assertThrows(JobFailed.class, () -> strict().run(ByLine.class, path("in"), out));
+        assertTrue(late.getMessage().contains("replaces the rows in " + out + "/mon"), late.getMessage());
     }
 
     @Test

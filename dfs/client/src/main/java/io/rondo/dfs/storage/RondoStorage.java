@@ -43,7 +43,8 @@ public final class RondoStorage implements WritableStorage {
                 StoreUri.of(status.path()),
                 status.directory(),
                 status.length(),
-                status.directory() ? "" : identity.toString());
+                status.directory() ? "" : identity.toString(),
+                status.modified());
     }
 
     @Override

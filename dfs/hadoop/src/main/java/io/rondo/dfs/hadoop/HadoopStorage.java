@@ -135,7 +135,12 @@ public final class HadoopStorage implements OutputStorage {
     }
 
     private static Entry entry(FileStatus status) {
-        return new Entry(status.getPath().toString(), status.isDirectory(), status.getLen(), identity(status));
+        return new Entry(
+                status.getPath().toString(),
+                status.isDirectory(),
+                status.getLen(),
+                identity(status),
+                status.getModificationTime());
     }
 
     /** The number of an HDFS file is never reused; length and time change when the file is appended to. */

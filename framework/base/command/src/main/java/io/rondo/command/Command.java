@@ -3,6 +3,7 @@ package io.rondo.command;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
@@ -105,6 +106,7 @@ public abstract class Command {
         out = System.out;
         json = false;
         printed = false;
+        Warnings.beginCommand();
         try {
             CommandLine line = parse(options, args);
             json = line.hasOption(JSON);
@@ -133,11 +135,12 @@ public abstract class Command {
             String message = message(options, e);
             report(badUse(e) ? withHelp(message) : message, e, trace);
             if (json || e instanceof ParseException && Arrays.asList(args).contains("--" + JSON)) {
-                print(refusal(exit, e, message).toString());
+                print(withWarnings(refusal(exit, e, message)));
             }
             return exit;
         } finally {
             System.setOut(out);
+            Warnings.endCommand();
         }
     }
 
@@ -183,11 +186,16 @@ public abstract class Command {
     /** Prints the form of a printout that was asked for, and returns its exit code. */
     protected final ExitCode print(Printout printout) {
         if (json) {
-            print(printout.document().toString());
+            print(withWarnings(printout.document()));
         } else if (!printout.text().isEmpty()) {
             print(printout.text());
         }
         return printout.exit();
+    }
+
+    private static String withWarnings(JsonObject document) {
+        List<String> warnings = Warnings.ofCommand();
+        return (warnings.isEmpty() ? document : document.with("warnings", warnings)).toString();
     }
 
     /** Standard output, for a result that comes bit by bit. */

@@ -1,9 +1,8 @@
 package io.rondo.engine.connector;
 
 import io.rondo.base.lifecycle.BoundedWait;
-import io.rondo.base.log.ProcessLog;
+import io.rondo.base.log.Warnings;
 import java.util.concurrent.Callable;
-import org.slf4j.LoggerFactory;
 
 /** The engine's timeout and log, for integrations that are built without the daemons' libraries. */
 public final class Connectors {
@@ -17,8 +16,8 @@ public final class Connectors {
         }
     }
 
-    /** Tells the user of something that does not fail the job. */
+    /** Tells the user of something that fails the job only under {@code --fail-on-warning}. */
     public static void warn(String message) {
-        LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
+        Warnings.give(message);
     }
 }

@@ -1,7 +1,7 @@
 package io.rondo.engine.planner;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.planner.InputFiles.Found;
 import io.rondo.plan.storage.BucketLayout;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes an input see an output in a bucket whole. A listing can show a part of one, or the old files beside the new, so
@@ -112,11 +111,8 @@ final class BucketOutputs {
         }
         requireAllListed();
         if (!others.isEmpty()) {
-            LoggerFactory.getLogger(BucketOutputs.class)
-                    .warn(
-                            "Not read, since the _SUCCESS of the output does not list it: {}{}",
-                            ControlCharacters.escaped(others.get(0)),
-                            others.size() > 1 ? ", and " + (others.size() - 1) + " more" : "");
+            Warnings.give("Not read, since the _SUCCESS of the output does not list it: " + others.get(0)
+                    + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : ""));
         }
         return kept;
     }

@@ -7,8 +7,9 @@ import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.Split;
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.planner.InputFiles.Found;
@@ -18,6 +19,7 @@ import io.rondo.engine.position.PositionPiece;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.storage.Storage;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,7 +34,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
 
 /** Finds what is new in the incremental inputs of one job, and makes their next positions. For one thread. */
 final class Increments {
@@ -47,6 +48,8 @@ final class Increments {
     private final Map<Integer, List<? extends Split>> splits = new HashMap<>();
     private final List<News> news = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
+
+    private int waiting;
 
     private record Move(String previous, Position next) {}
 
@@ -96,6 +99,10 @@ final class Increments {
             });
             moves.add(new Move(last.id(), next));
         });
+    }
+
+    private Duration minAge() {
+        return Settings.ofJob(SettingKey.MIN_AGE, settings).duration(SettingKey.MIN_AGE);
     }
 
     private InputPlan<?, ?> input(int place) {
@@ -150,9 +157,11 @@ final class Increments {
             NewFiles found = NewFiles.among(
                     splitter.list(input, paths::uri, last.exists()),
                     last.files().getOrDefault(owner, new ConsumedFiles()),
-                    NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)));
+                    NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
+                    new Uploads(input.paths(), minAge(), Instant.now()));
             places.forEach(place -> files.put(place, found.files()));
             next.files().put(owner, found.next());
+            waiting += found.waiting();
             List<String> uris =
                     found.files().stream().map(one -> one.file().uri()).toList();
             return new News(input.name(), path, reserved, !uris.isEmpty(), found.summary(), uris);
@@ -185,17 +194,18 @@ final class Increments {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         String whole = option.isEmpty() ? "" : wholeInputs();
         if (!whole.isEmpty()) { // the option has guessed which side is which, so a mistake must show
-            LoggerFactory.getLogger(Increments.class)
-                    .warn(
-                            "Read whole in each run, as a lookup, the other side of a join or a source: {}",
-                            ControlCharacters.escaped(whole));
+            Warnings.give("Read whole in each run, as a lookup, the other side of a join or a source: " + whole);
+        }
+        if (files.isEmpty() && !minAge().isZero()) {
+            Warnings.give("--min-age has no effect: the job has no incremental input of files.");
         }
         if (!news.isEmpty() && news.stream().noneMatch(News::any)) {
             otherwise.run();
             throw new NothingNew(
                     plan.name(),
                     "Nothing is new in " + news.stream().map(News::input).collect(Collectors.joining(" or "))
-                            + ", so no job has run and no output has changed.");
+                            + ", so no job has run and no output has changed."
+                            + (waiting == 0 ? "" : " Left for a later run: " + NewFiles.waiting(waiting) + "."));
         }
     }
 

@@ -8,6 +8,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.position.PositionPiece;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
@@ -116,6 +117,15 @@ public final class JobPlanner {
 
     /** Plans a job as above, and tells the listener. */
     public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener) {
+        boolean fails =
+                Settings.ofJob(SettingKey.FAIL_ON_WARNING, request.settings()).flag(SettingKey.FAIL_ON_WARNING);
+        try (Warnings.Watch warnings = Warnings.watch(fails)) {
+            return plan(request, writable, listener, () -> warnings.check(List.of()));
+        }
+    }
+
+    private PlannedJob plan(
+            JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener, Runnable checkWarnings) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
         InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
@@ -125,7 +135,10 @@ public final class JobPlanner {
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
         increments.find(splitter, true); // only now, since a recovery may have moved a position
-        increments.requireNews(listener::nothingNew);
+        increments.requireNews(() -> {
+            checkWarnings.run();
+            listener.nothingNew();
+        });
         List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
         increments.outputs().forEach(writable.andThen(outputs::add));
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
@@ -137,6 +150,7 @@ public final class JobPlanner {
                         .toList(),
                 inputs);
         PlannedJob job = planned(plan, splits, outputs, increments.next(), replaced, request);
+        checkWarnings.run();
         listener.planned(job);
         return job;
     }
@@ -255,8 +269,7 @@ public final class JobPlanner {
     }
 
     private static long bytes(SettingKey key, JobRequest request) {
-        return Settings.of(Map.of(key.key(), request.settings().getOrDefault(key.key(), key.defaultValue())))
-                .bytes(key);
+        return Settings.ofJob(key, request.settings()).bytes(key);
     }
 
     /** The splits of all inputs in the order of the map tasks. */

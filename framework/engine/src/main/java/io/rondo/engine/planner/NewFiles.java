@@ -2,16 +2,20 @@ package io.rondo.engine.planner;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
 import io.rondo.engine.planner.InputFiles.Found;
 import io.rondo.engine.position.ConsumedFiles;
 import io.rondo.engine.position.ConsumedFiles.Version;
+import io.rondo.engine.storage.LocalStorage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
+import java.util.TreeMap;
 
 /**
  * The files of an input that no committed run has read. Only names tell that, so neither their order nor their times
@@ -19,8 +23,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param next what has been read once they have
  * @param old how many of the listed files are left out since they were read before
+ * @param waiting how many are left out since they may still be growing
  */
-record NewFiles(List<Found> files, ConsumedFiles next, int old) {
+record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
     private static final int MAX_NAMED = 3;
 
     /** What a run does with a file that has changed since it was read. */
@@ -30,11 +35,13 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old) {
         READ
     }
 
-    static NewFiles among(List<Found> listed, ConsumedFiles consumed, Changed policy) {
+    static NewFiles among(List<Found> listed, ConsumedFiles consumed, Changed policy, Uploads uploads) {
         List<Found> files = new ArrayList<>();
         List<String> changes = new ArrayList<>();
         ConsumedFiles next = new ConsumedFiles();
+        List<String> overdue = new ArrayList<>();
         int old = 0;
+        int waiting = 0;
         for (Found found : listed) {
             String uri = found.file().uri();
             Optional<Version> before = consumed.find(uri);
@@ -42,8 +49,19 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old) {
                 continue; // its writer may only have created it so far
             }
             Version now = version(found);
-            next.add(uri, now);
             boolean changed = before.isPresent() && !now.isSame(before.get());
+            boolean waits = before.isEmpty()
+                    ? uploads.hasTemporaryName(found.file()) || uploads.isTooYoung(found.file())
+                    : changed && policy == Changed.READ && uploads.isTooYoung(found.file());
+            if (waits) {
+                waiting++;
+                before.ifPresent(read -> next.add(uri, read));
+                if (uploads.isOverdue(found.file())) {
+                    overdue.add(PositionDirectory.readable(uri));
+                }
+                continue;
+            }
+            next.add(uri, now);
             if (changed) {
                 changes.add(change(uri, before.get(), now));
             }
@@ -56,20 +74,78 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old) {
         if (!changes.isEmpty()) {
             report(changes, policy);
         }
+        if (!overdue.isEmpty()) {
+            Warnings.give("Not read, as if still being uploaded, but dated more than a day from now: " + some(overdue)
+                    + " Rename such a file if it is whole, or correct its time.");
+        }
+        warnOfRepeats(files, next, consumed);
         next.keepUnseen(consumed);
-        return new NewFiles(files, next, old);
+        return new NewFiles(files, next, old, waiting);
+    }
+
+    /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */
+    private static void warnOfRepeats(List<Found> files, ConsumedFiles next, ConsumedFiles consumed) {
+        Map<Version, List<String>> alike = new HashMap<>();
+        for (Found found : files) {
+            String uri = found.file().uri();
+            if (consumed.find(uri).isEmpty()) {
+                alike.computeIfAbsent(next.find(uri).orElseThrow(), version -> new ArrayList<>(1))
+                        .add(uri);
+            }
+        }
+        Map<String, String> originals = new TreeMap<>();
+        alike.values().stream().filter(uris -> uris.size() > 1).forEach(uris -> findLinks(uris, originals));
+        if (!alike.isEmpty()) {
+            consumed.forEach((uri, version) -> {
+                List<String> repeats = alike.remove(version);
+                if (repeats != null) {
+                    repeats.forEach(repeat -> originals.put(repeat, uri));
+                }
+            });
+        }
+        if (!originals.isEmpty()) {
+            List<String> pairs = originals.entrySet().stream()
+                    .map(pair -> PositionDirectory.readable(pair.getKey()) + " (as "
+                            + PositionDirectory.readable(pair.getValue()) + ")")
+                    .toList();
+            Warnings.give("Read as new, but with the length and the time or checksum of a file that is read already: "
+                    + some(pairs) + " Rows of a moved, linked or copied file count twice; keep it outside the input.");
+        }
+    }
+
+    /** Files that arrive together may agree in length and time by chance, so among them only links count. */
+    private static void findLinks(List<String> uris, Map<String, String> originals) {
+        Map<Path, String> targets = new HashMap<>();
+        for (String uri : uris) {
+            try {
+                String first = uri.startsWith("file:")
+                        ? targets.putIfAbsent(LocalStorage.path(uri).toRealPath(), uri)
+                        : null;
+                if (first != null) {
+                    originals.put(uri, first);
+                }
+            } catch (IOException e) {
+                throw unreadable(uri, e);
+            }
+        }
+    }
+
+    /** The first few, as the end of a sentence. */
+    private static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? " and others." : ".");
     }
 
     private static Version version(Found found) {
         try {
             return new Version(found.file().length(), found.storage().stamp(found.file()));
         } catch (IOException e) {
-            throw new RondoException(
-                    ErrorKind.USER,
-                    "input-unreadable",
-                    "The input " + found.file().uri() + " cannot be read: " + e,
-                    e);
+            throw unreadable(found.file().uri(), e);
         }
+    }
+
+    private static RondoException unreadable(String uri, IOException e) {
+        return new RondoException(ErrorKind.USER, "input-unreadable", "The input " + uri + " cannot be read: " + e, e);
     }
 
     private static String change(String uri, Version before, Version now) {
@@ -82,22 +158,24 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old) {
     private static void report(List<String> changes, Changed policy) {
         String which = Quantities.count(changes.size(), "file") + " that an earlier run has read "
                 + (changes.size() == 1 ? "has" : "have") + " changed: "
-                + String.join(", ", changes.subList(0, Math.min(MAX_NAMED, changes.size())))
-                + (changes.size() > MAX_NAMED ? " and others." : ".");
+                + some(changes);
         if (policy == Changed.FAIL) {
             throw RondoException.user(
                     "input-changed",
                     which + " Nothing was read. To go on, give --changed-files skip, which ignores the changes, or"
                             + " --changed-files read, which reads all rows of such files again.");
         }
-        LoggerFactory.getLogger(NewFiles.class)
-                .warn("{} {}", ControlCharacters.escaped(which), policy == Changed.SKIP ? "Skipped." : "Read again.");
+        Warnings.give(which + (policy == Changed.SKIP ? " Skipped." : " Read again."));
     }
 
     /** As a clause. */
     String summary() {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
         return Quantities.count(files.size(), "new file") + " with " + Quantities.bytes(bytes) + ", beside "
-                + Quantities.count(old, "file") + " read before";
+                + Quantities.count(old, "file") + " read before" + (waiting == 0 ? "" : " and " + waiting(waiting));
+    }
+
+    static String waiting(int files) {
+        return Quantities.count(files, "file") + " that may still be growing";
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.engine.position;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The files of one input that committed runs have read, by directory. Not thread-safe. */
 public final class ConsumedFiles {
@@ -53,7 +54,12 @@ public final class ConsumedFiles {
     /** The versions by URI. */
     public Map<String, Version> all() {
         Map<String, Version> all = new LinkedHashMap<>();
-        directories.forEach((uri, directory) -> directory.files().forEach((name, file) -> all.put(uri + name, file)));
+        forEach(all::put);
         return all;
+    }
+
+    public void forEach(BiConsumer<String, Version> action) {
+        directories.forEach(
+                (uri, directory) -> directory.files().forEach((name, file) -> action.accept(uri + name, file)));
     }
 }

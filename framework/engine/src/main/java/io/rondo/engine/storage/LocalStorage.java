@@ -78,7 +78,12 @@ public final class LocalStorage implements OutputStorage {
                 ? String.valueOf(attributes.fileKey())
                 : attributes.fileKey() + "/" + attributes.size() + "/"
                         + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS);
-        return new Entry(uri, attributes.isDirectory(), attributes.size(), identity);
+        return new Entry(
+                uri,
+                attributes.isDirectory(),
+                attributes.size(),
+                identity,
+                attributes.lastModifiedTime().toMillis());
     }
 
     @Override

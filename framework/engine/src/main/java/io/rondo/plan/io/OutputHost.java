@@ -28,6 +28,13 @@ public interface OutputHost {
         return false;
     }
 
+    /** Whether the job reads only what is new, so that it is told of the partitions that a sink {@link #replaces}. */
+    default boolean isIncremental() {
+        return false;
+    }
+
+    default void replaces(String partition) {}
+
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 

@@ -221,6 +221,9 @@ public final class TaskOutputs implements Closeable {
                 partition.copyTo(direct.emitter::emit, host::progress);
             }
             release(buffer);
+            if (host.isIncremental()) {
+                ConnectorFailure.calling(sink, writer::replaced).forEach(name -> host.replaces(sink + " at " + name));
+            }
             direct.end.close();
         });
     }

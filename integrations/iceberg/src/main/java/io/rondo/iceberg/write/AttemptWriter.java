@@ -8,10 +8,12 @@ import io.rondo.plan.io.PartitionedWriter;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Table;
 
 /**
@@ -20,8 +22,8 @@ import org.apache.iceberg.Table;
  */
 class AttemptWriter<R> implements SinkWriter<Object, R> {
     final ColumnMapping columns;
+    final TableTarget target;
 
-    private final TableTarget target;
     private final OpenFile.Format format;
     private final JobFiles files;
     private final UUID table;
@@ -165,10 +167,26 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
     /** For a table with partitions. */
     static final class ByPartition<R> extends AttemptWriter<R> implements PartitionedWriter<Object, R> {
         private final Partitioner partitioner;
+        private final PartitionSpec spec;
+        private final List<String> partitions = new ArrayList<>();
 
         ByPartition(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
             super(target, table, attempt, worded);
-            partitioner = new Partitioner(table.spec(), columns);
+            this.partitioner = new Partitioner(table.spec(), columns);
+            this.spec = table.spec();
+        }
+
+        @Override
+        public void begin(String next) throws Exception {
+            super.begin(next);
+            partitions.add(next);
+        }
+
+        @Override
+        public List<String> replaced() throws Exception {
+            return target.mode() == Mode.OVERWRITE_PARTITIONS && !partitions.isEmpty()
+                    ? Overwrites.withRows(target.address(), spec, partitions)
+                    : List.of();
         }
 
         @Override

@@ -7,18 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotChanges;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.util.PartitionSet;
 
-/** The reasons to refuse an overwrite. Each throws {@link IllegalPlan}. */
+/** What an overwrite would replace, and the reasons to refuse it, each of which throws {@link IllegalPlan}. */
 final class Overwrites {
     private Overwrites() {}
 
@@ -66,6 +70,30 @@ final class Overwrites {
                         + " changed rows that it would replace. Run it again if they may be replaced.");
             }
         }
+    }
+
+    /**
+     * The paths, such as {@code day=2025-03-01}, of those partitions that have data files.
+     *
+     * @param partitions as {@link Partitioner} gives them
+     */
+    static List<String> withRows(TableAddress address, PartitionSpec spec, List<String> partitions) throws Exception {
+        Set<String> found = new TreeSet<>();
+        try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
+            Table table = catalog.load(address);
+            PartitionSet written = PartitionSet.create(table.specs());
+            partitions.forEach(text -> written.add(spec.specId(), Partitioner.parse(text, spec)));
+            try (CloseableIterable<FileScanTask> files = table.newScan().planFiles()) {
+                for (FileScanTask task : files) {
+                    if (written.contains(task.file().specId(), task.file().partition())) {
+                        found.add(spec.partitionToPath(task.file().partition()));
+                    }
+                }
+            } catch (RuntimeException e) {
+                throw catalog.worded(e);
+            }
+        }
+        return List.copyOf(found);
     }
 
     private static List<Snapshot> snapshotsAfter(Table table, Long start) {

@@ -57,6 +57,7 @@ final class Submission {
             SettingKey.INCREMENTAL,
             SettingKey.INPUT_COMPRESSION,
             SettingKey.MAX_REJECTS,
+            SettingKey.MIN_AGE,
             SettingKey.OUTPUT_COMPRESSION,
             SettingKey.REDUCERS,
             SettingKey.REJECTS);

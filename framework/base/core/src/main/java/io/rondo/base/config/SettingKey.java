@@ -168,6 +168,16 @@ public enum SettingKey {
             "fail",
             SettingRule.oneOf("fail", "skip", "read"),
             "What an incremental job does with a file that has changed since it was read: fail, skip or read."),
+    MIN_AGE(
+            "rondo.min-age",
+            "0s",
+            SettingRule.DURATION,
+            "How long a file must have been unchanged before an incremental job reads it, as with --min-age."),
+    FAIL_ON_WARNING(
+            "rondo.fail-on-warning",
+            "false",
+            SettingRule.FLAG,
+            "Whether a warning fails a job before it commits, as with --fail-on-warning."),
     CSV(
             "rondo.csv",
             "",

@@ -27,6 +27,8 @@ public final class Settings {
             SettingKey.BROADCAST_LIMIT,
             SettingKey.CHANGED_FILES,
             SettingKey.CSV,
+            SettingKey.FAIL_ON_WARNING,
+            SettingKey.MIN_AGE,
             SettingKey.INCREMENTAL,
             SettingKey.JVM_PER_TASK,
             SettingKey.FOLD_BUFFER,
@@ -196,6 +198,11 @@ public final class Settings {
             }
         }
         return all;
+    }
+
+    /** One of the settings that go with a job, among which are also the program's own. */
+    public static Settings ofJob(SettingKey key, Map<String, String> settings) {
+        return of(Map.of(key.key(), settings.getOrDefault(key.key(), key.defaultValue())));
     }
 
     /** The defaults of the settings that go with a job, by key. */

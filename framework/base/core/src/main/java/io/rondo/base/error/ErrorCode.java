@@ -53,6 +53,8 @@ public enum ErrorCode {
     LOOKUP_TOO_LARGE,
     /** A task names too many directories, or one with too long a name, so it is not repeated. */
     DIRECTORY_REFUSED,
+    /** A warning is a failure, as the user has asked, so the task is not repeated. */
+    WARNING,
     UNREACHABLE,
     VIEW_UNREADABLE,
     WRONG_CLUSTER,

@@ -136,6 +136,9 @@ public final class ProcessLog {
         if (diversion.test(event)) {
             return;
         }
+        if (event.level() == LogLevel.WARN && LogLevels.isOfEngine(event.logger())) {
+            Warnings.keep(event.message());
+        }
         LineWriter ofDaemon = daemon;
         if (!LogLevels.isOfEngine(event.logger()) && (ofDaemon == null || inTask.getAsBoolean())) {
             System.err.print(event.inFull(OffsetDateTime.now(ZoneId.systemDefault())));

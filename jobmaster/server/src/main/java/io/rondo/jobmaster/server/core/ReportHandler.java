@@ -120,15 +120,13 @@ final class ReportHandler {
         }
         Map<String, Long> kept = new TreeMap<>(counters);
         kept.keySet()
-                .removeIf(name -> name.startsWith(CounterNames.WINDOWS_1252_FILE)
-                        && !job.counters().containsKey(name));
+                .removeIf(
+                        name -> CounterNames.isExample(name) && !job.counters().containsKey(name));
         return kept;
     }
 
     private static long namedFiles(Map<String, Long> counters) {
-        return counters.keySet().stream()
-                .filter(name -> name.startsWith(CounterNames.WINDOWS_1252_FILE))
-                .count();
+        return counters.keySet().stream().filter(CounterNames::isExample).count();
     }
 
     /** The job's own code can send any report. {@link CommandRules} has checked that it fits the kind of the stage. */

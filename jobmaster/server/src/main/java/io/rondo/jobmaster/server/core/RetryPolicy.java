@@ -30,7 +30,8 @@ record RetryPolicy(int maxAttempts, boolean insists) {
             ErrorCode.CONNECTOR_REFUSED.text(),
             ErrorCode.DIRECTORY_REFUSED.text(),
             ErrorCode.INPUT_RECORD_TOO_LARGE.text(),
-            ErrorCode.LOOKUP_TOO_LARGE.text());
+            ErrorCode.LOOKUP_TOO_LARGE.text(),
+            ErrorCode.WARNING.text());
 
     RetryPolicy(int maxAttempts) {
         this(maxAttempts, false);

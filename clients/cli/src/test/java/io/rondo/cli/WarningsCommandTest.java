@@ -1,0 +1,110 @@
+package io.rondo.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.command.ExitCode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A warning of the planner or of a task is printed, is in {@code --json}, and fails the job on request. */
+class WarningsCommandTest {
+    private static final String SOURCE = """
+            import io.rondo.api.*;
+            import io.rondo.formats.Csv;
+
+            public final class Days implements Program {
+                record Row(long id, String day) {}
+
+                @Override
+                public void define(Plan plan, Args args) {
+                    plan.read(Csv.rows(args.get(0), Row.class)).write(Csv.rows(args.get(1)), "day", Row::day);
+                }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    private record Printed(String json, String errors) {}
+
+    @BeforeEach
+    void loadTheFirstDay() throws IOException {
+        Files.writeString(directory.resolve("Days.java"), SOURCE);
+        Files.createDirectory(directory.resolve("in"));
+        put("1.csv", "1,mon");
+        assertTrue(load(ExitCode.SUCCEEDED, "--fail-on-warning").json().contains("\"warnings\":[]"));
+    }
+
+    @Test
+    void aLateRowThatReplacesItsDay() throws IOException {
+        put("2.csv", "2,tue\n3,mon");
+        assertTrue(load(ExitCode.FAILED, "--fail-on-warning").json().contains("\"code\":\"warning\""));
+        assertEquals(List.of("1"), ids());
+
+        Printed printed = load(ExitCode.SUCCEEDED);
+        assertEquals(List.of("2", "3"), ids());
+        assertEquals(1, printed.errors().lines().count(), printed.errors());
+        assertTrue(printed.errors().contains("day=mon, but"), printed.errors());
+        assertFalse(printed.errors().contains("day=tue"), printed.errors());
+        assertTrue(printed.json().contains("\"warnings\":[\"" + printed.errors().strip() + "\"]"), printed.json());
+    }
+
+    @Test
+    void aMovedFile() throws IOException {
+        Files.move(directory.resolve("in/1.csv"), directory.resolve("in/done.csv"));
+        String refusal = load(ExitCode.BAD_USE, "--fail-on-warning").json();
+        assertTrue(refusal.contains("\"code\":\"warning\""), refusal);
+        assertTrue(refusal.contains("\"warnings\":[\"Read as new"), refusal);
+        assertTrue(load(ExitCode.SUCCEEDED).json().contains("\"warnings\":[\"Read as new"));
+    }
+
+    private void put(String name, String rows) throws IOException {
+        Files.writeString(directory.resolve("in").resolve(name), "id,day\n" + rows + "\n");
+    }
+
+    private List<String> ids() throws IOException {
+        List<String> ids = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".csv")).toList()) {
+                Files.readAllLines(file).stream().skip(1).forEach(ids::add);
+            }
+        }
+        return ids.stream().sorted().toList();
+    }
+
+    private Printed load(ExitCode expected, String... options) {
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--json", "--quiet", "--overwrite-partitions", "--incremental"));
+        Stream.of("position", "Days.java", "in", "out")
+                .forEach(name -> words.add(directory.resolve(name).toString()));
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        var json = new ByteArrayOutputStream();
+        var errors = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(json, true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
+        try {
+            ExitCode exit = new SubmitCommand().execute(words.toArray(String[]::new));
+            Printed printed =
+                    new Printed(json.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
+            assertEquals(expected, exit, printed.toString());
+            return printed;
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.rondo.base.log;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the user of something that does not fail a job by itself. A command keeps all warnings of its process for
+ * {@code --json}. The planner and each task {@link #watch} those of their thread, to fail on them if the user has asked.
+ */
+public final class Warnings {
+    private static final int MAX_KEPT = 100;
+    private static final ThreadLocal<Watch> WATCH = new ThreadLocal<>();
+
+    /** Null unless a command runs. */
+    private static Set<String> kept;
+
+    private Warnings() {}
+
+    /** A command prints each warning once. */
+    public static void give(String message) {
+        Watch watch = WATCH.get();
+        if (watch != null && watch.given.size() < MAX_KEPT) {
+            watch.given.add(message);
+        }
+        if (keep(message)) {
+            LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
+        }
+    }
+
+    /** Returns false if the command has it already. */
+    static synchronized boolean keep(String message) {
+        if (kept == null || ProcessLog.isOfDaemon()) {
+            return true;
+        }
+        return kept.size() < MAX_KEPT ? kept.add(message) : !kept.contains(message);
+    }
+
+    public static synchronized void beginCommand() {
+        kept = new LinkedHashSet<>();
+    }
+
+    public static synchronized void endCommand() {
+        kept = null;
+    }
+
+    /** The warnings since the command began, in their order. */
+    public static synchronized List<String> ofCommand() {
+        return kept == null ? List.of() : List.copyOf(kept);
+    }
+
+    /** @param fails the value of {@code rondo.fail-on-warning} */
+    public static Watch watch(boolean fails) {
+        Watch watch = new Watch(fails, WATCH.get());
+        WATCH.set(watch);
+        return watch;
+    }
+
+    /** Notes the warnings of the thread that made it, until that thread closes it. */
+    public static final class Watch implements AutoCloseable {
+        private final boolean fails;
+        private final Watch outer;
+        private final List<String> given = new ArrayList<>();
+
+        private Watch(boolean fails, Watch outer) {
+            this.fails = fails;
+            this.outer = outer;
+        }
+
+        /** Throws USER {@code warning} if warnings are failures, and this thread has given any or others are named. */
+        public void check(List<String> others) {
+            Set<String> all = new LinkedHashSet<>(given);
+            all.addAll(others);
+            if (fails && !all.isEmpty()) {
+                throw RondoException.user(
+                        ErrorCode.WARNING.text(),
+                        "--fail-on-warning has stopped the job, and no output or position has changed. To accept the"
+                                + " warning, run the job once without the option. " + String.join(" ", all));
+            }
+        }
+
+        @Override
+        public void close() {
+            WATCH.set(outer);
+        }
+    }
+}
