@@ -7,8 +7,8 @@ find_object_stores() {
   if ! command -v weed >/dev/null || ! command -v minio >/dev/null; then
     if [ ! -e "$prefix/complete" ]; then
       if ! command -v micromamba >/dev/null; then
-        echo 'Tests of buckets are skipped: they need weed and minio on the PATH, or micromamba to install them.'
-        return 0
+        echo 'Tests of buckets need weed and minio on the PATH, or micromamba to install them.' >&2
+        return 1
       fi
       rm -rf "$prefix"
       micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "seaweedfs=$seaweedfs" "minio-server=$minio"

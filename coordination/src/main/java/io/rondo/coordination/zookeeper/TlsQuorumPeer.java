@@ -78,6 +78,8 @@ final class TlsQuorumPeer extends QuorumPeer {
         settings.setProperty("sslQuorumReloadCertFiles", "true");
 
         ZooKeeperTls.configure("zookeeper.ssl.quorum.", bundle, System::setProperty);
+        // A caller is known by its authority. Its address would have to be in its certificate, which may have only names.
+        System.setProperty("zookeeper.ssl.quorum.clientHostnameVerification", "false");
         System.setProperty("zookeeper.authProvider.x509", ClientCertificates.class.getName());
         System.setProperty("zookeeper.authProvider.digest", DigestWithAllRights.class.getName());
         System.setProperty("zookeeper.ssl.authProvider", "x509"); // the client port takes its keys from the provider
@@ -125,7 +127,7 @@ final class TlsQuorumPeer extends QuorumPeer {
                 voters.accepted((InetSocketAddress) socket.getRemoteSocketAddress(), socket);
                 new DaemonThreads("election-handshake")
                         .newThread(() -> {
-                            if (admit(socket, voters)) {
+                            if (shakeHands(socket) && admit(socket, voters)) {
                                 super.receiveConnection(socket);
                             }
                         })
@@ -157,7 +159,18 @@ final class TlsQuorumPeer extends QuorumPeer {
         };
     }
 
-    /** Completes the handshake. If it fails, the limits close the connection when its time is over. */
+    /** Asking for the session would shake hands too, but hide why that has failed. */
+    private static boolean shakeHands(Socket socket) {
+        try {
+            ((UnifiedSocket) socket).getSslSocket().startHandshake();
+            return true;
+        } catch (IOException e) {
+            RefusalLog.refused(socket.getRemoteSocketAddress(), "Its TLS handshake has failed: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** If the caller is refused, the limits close its connection when its time is over. */
     private boolean admit(Socket socket, ConnectionLimits limits) {
         try {
             admit(
