@@ -5,10 +5,8 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * The table in which all attempts of a job leave their rows for one target, each row with the number of its attempt. It
@@ -80,16 +78,19 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         } catch (BadValue e) {
             throw new IllegalPlan(e.getMessage() + ".", e);
         }
-        if (Arrays.stream(positions).allMatch(position -> position < 0)) {
-            throw new IllegalPlan("The table " + table + " has no column of " + type + ". Rename its components.");
+        List<Column> columns = new ArrayList<>();
+        for (int i = 0; i < positions.length; i++) {
+            RowType.Field field = type.fields().get(i);
+            if (positions[i] < 0) { // only an input may lack an optional column
+                throw new IllegalPlan("The table " + table + " has no column " + field.name() + ", so the values of "
+                        + field.component() + " in " + type + " would be lost. Run ALTER TABLE " + table
+                        + " ADD COLUMN " + server.quoted(field.name()) + " " + server.declare(field.type(), 0)
+                        + ", or write a record without that component.");
+            }
+            String column = names.get(positions[i]);
+            columns.add(new Column(i, server.quoted(column), present.get(column)));
         }
-        return IntStream.range(0, positions.length)
-                .filter(field -> positions[field] >= 0)
-                .mapToObj(field -> {
-                    String column = names.get(positions[field]);
-                    return new Column(field, server.quoted(column), present.get(column));
-                })
-                .toList();
+        return columns;
     }
 
     /** @param receipts of the chosen attempts, for this table and others */
@@ -105,12 +106,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     private List<String> quoted(List<Column> columns, List<String> components) {
         return fields(type, components).stream()
-                .map(field -> columns.stream()
-                        .filter(column -> column.field() == field)
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalPlan("The upsert names "
-                                + type.fields().get(field).component() + ", for which " + table + " has no column."))
-                        .quoted())
+                .map(field -> columns.get(field).quoted())
                 .toList();
     }
 

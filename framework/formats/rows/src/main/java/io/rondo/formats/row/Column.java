@@ -13,7 +13,10 @@ public @interface Column {
     /** The name of the column, if it is not that of the component. */
     String value() default "";
 
-    /** Whether an input may lack the column, as files do that are older than it. The component is then null. */
+    /**
+     * Whether an input may lack the column, as files do that are older than it. The component is then null. A table that
+     * is written must have the column all the same, or the job is refused.
+     */
     boolean optional() default false;
 
     /**
