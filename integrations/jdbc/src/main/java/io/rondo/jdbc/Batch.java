@@ -13,8 +13,9 @@ interface Batch {
      * Commits the rows, all at once or in order.
      *
      * @param arrived how many of them an interrupted call has committed
+     * @return how many rows the database says it has added
      */
-    void send(Server server, int arrived) throws SQLException;
+    long send(Server server, int arrived) throws SQLException;
 
     void clear();
 }

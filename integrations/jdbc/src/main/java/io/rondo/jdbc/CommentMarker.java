@@ -12,10 +12,10 @@ final class CommentMarker extends Marker {
     private static final long WEEK_SECONDS = 7 * 24 * 3600;
     private static final String NOW = "extract(epoch FROM now())::bigint";
 
-    private final Server server;
+    private final PostgresServer server;
     private final String view;
 
-    CommentMarker(Server server, String id, String job) {
+    CommentMarker(PostgresServer server, String id, String job) {
         super(id, job);
         this.server = server;
         this.view = id + "_commit";
@@ -30,6 +30,7 @@ final class CommentMarker extends Marker {
         if (get(Field.STATE) == null) {
             server.run("CREATE OR REPLACE VIEW " + view
                     + " AS SELECT 0 AS state, 0 AS latest_call, 0 AS receipts, 0 AS ended WHERE false");
+            server.revokeGrants(view, "true");
             server.run("COMMENT ON VIEW " + view + " IS " + PostgresServer.literal("marker of the job " + job));
             setState(OPEN);
         }

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Rows for PostgreSQL's COPY. They are in the {@linkplain BinaryCopy binary format} up to the first row that needs text,
@@ -92,27 +93,29 @@ final class CopyBatch implements Batch {
     }
 
     @Override
-    public void send(Server server, int arrived) throws SQLException {
+    public long send(Server server, int arrived) throws SQLException {
+        LongAdder added = new LongAdder();
         if (arrived == 0) {
             server.transaction(() -> {
                 if (binary.size() > 0) {
-                    copy(server, statement + " (FORMAT binary)", binary.finished());
+                    added.add(copy(server, statement + " (FORMAT binary)", binary.finished()));
                 }
                 if (text.position > 0) {
-                    copy(server, statement, text);
+                    added.add(copy(server, statement, text));
                 }
             });
         }
+        return added.sum();
     }
 
     /** JDBC has no COPY, and the driver's classes are the job's. */
-    private static void copy(Server server, String statement, ByteOutput rows) throws SQLException {
+    private static long copy(Server server, String statement, ByteOutput rows) throws SQLException {
         Connection connection = server.session.connection();
         try {
             Class<?> type = Class.forName(
                     "org.postgresql.PGConnection", true, connection.getClass().getClassLoader());
             Object copier = type.getMethod("getCopyAPI").invoke(connection.unwrap(type));
-            copier.getClass()
+            return (Long) copier.getClass()
                     .getMethod("copyIn", String.class, InputStream.class)
                     .invoke(copier, statement, new ByteArrayInputStream(rows.bytes, 0, rows.position));
         } catch (InvocationTargetException e) {

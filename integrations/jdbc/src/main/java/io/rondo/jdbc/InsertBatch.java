@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Rows that go as inserts of many rows each. */
 final class InsertBatch implements Batch {
@@ -52,32 +53,34 @@ final class InsertBatch implements Batch {
      * open transaction would keep the table from being dropped.
      */
     @Override
-    public void send(Server server, int arrived) throws SQLException {
+    public long send(Server server, int arrived) throws SQLException {
         String table = server.staging(staging);
         List<Object> missing = parameters.subList(arrived * width, parameters.size());
-        if (server instanceof SqliteServer) {
-            server.run("BEGIN");
-            server.orRollBack(() -> {
-                insert(server, table, missing);
-                server.run("COMMIT");
-            });
-        } else {
-            insert(server, table, missing);
+        if (!(server instanceof SqliteServer)) {
+            return insert(server, table, missing);
         }
+        LongAdder added = new LongAdder();
+        server.run("BEGIN");
+        server.orRollBack(() -> {
+            added.add(insert(server, table, missing));
+            server.run("COMMIT");
+        });
+        return added.sum();
     }
 
-    private void insert(Server server, String table, List<Object> values) throws SQLException {
+    private long insert(Server server, String table, List<Object> values) throws SQLException {
         int step = Math.max(1, STATEMENT_PARAMETERS / width) * width;
         int whole = values.size() - values.size() % step;
-        insert(server, table, values.subList(0, whole), step);
-        insert(server, table, values.subList(whole, values.size()), values.size() - whole);
+        return insert(server, table, values.subList(0, whole), step)
+                + insert(server, table, values.subList(whole, values.size()), values.size() - whole);
     }
 
     /** @param step the number of values in each statement */
-    private void insert(Server server, String table, List<Object> values, int step) throws SQLException {
+    private long insert(Server server, String table, List<Object> values, int step) throws SQLException {
         if (values.isEmpty()) {
-            return;
+            return 0;
         }
+        long added = 0;
         String row = "(?" + ", ?".repeat(columns.size()) + ")";
         String sql = "INSERT INTO " + table + " (rondo_attempt, " + String.join(", ", columns) + ") VALUES "
                 + String.join(", ", Collections.nCopies(step / width, row));
@@ -86,13 +89,14 @@ final class InsertBatch implements Batch {
                 for (int i = 0; i < step; i++) {
                     insert.setObject(i + 1, values.get(first + i));
                 }
-                insert.execute();
+                added += insert.executeUpdate();
                 for (SQLWarning each = insert.getWarnings(); each != null; each = each.getNextWarning()) {
                     if (CHANGED_VALUE.contains(each.getErrorCode())) {
                         throw new IllegalPlan("A row cannot be written as it is: " + each.getMessage() + ".");
                     }
                 }
             }
+            return added;
         } catch (SQLException e) {
             // The user knows the column, and not the staging table.
             String message = String.valueOf(e.getMessage()).replaceAll("`[^`]*`\\.`" + staging + "`\\.", "");

@@ -161,20 +161,67 @@ final class Load {
         return "DELETE FROM " + table() + " WHERE " + condition();
     }
 
+    /** Evidence: as many rows are deleted as met the condition, unless nothing can keep a row from it. */
     void deleteOldRows() throws SQLException {
-        if (!change.replaced().isEmpty()) {
+        if (change.replaced().isEmpty()) {
+            return;
+        }
+        if (staging.mode().allowsSkippedRows() || !server.mayDivert(table())) {
             server.run(delete());
+            return;
+        }
+        String count = "SELECT count(*) FROM " + table() + " WHERE " + condition();
+        long old = server.number(count);
+        long before = server.rowsChanged();
+        long missing = new Written(server.run(delete()), 0, before).missing(old, server);
+        // Other transactions may have deleted some of the rows, and added others.
+        long kept = missing == 0 ? 0 : Math.min(missing, server.number(count));
+        if (kept > 0 && server.run(delete()) < kept && server.number(count) > 0) {
+            throw skipped("kept " + kept + " of the " + old + " rows that the job replaces");
         }
     }
 
-    /** A trigger of the target may send rows elsewhere, so a short count of inserted rows proves nothing. */
+    /** Evidence: the staging table has as many rows as the receipts say, and the database has {@link Written} each. */
     void writeNewRows() throws SQLException {
-        if (!change.key().isEmpty()) {
+        Written written;
+        if (change.key().isEmpty()) {
+            long before = server.rowsChanged();
+            written = new Written(server.run(insert(source())), 0, before);
+            if (written.changed() != rows) {
+                requireAllRows();
+            }
+        } else {
             requireAllRows();
-            server.runUpsert(this);
-        } else if (server.run(insert(source())) != rows) {
-            requireAllRows();
+            written = server.runUpsert(this);
         }
+        long missing = staging.mode().allowsSkippedRows() ? 0 : written.missing(rows, server);
+        if (missing > 0) {
+            throw skipped("skipped " + missing + " of the job's " + rows + " rows");
+        }
+    }
+
+    private IllegalPlan skipped(String what) {
+        return new IllegalPlan("The table " + table() + " has " + what + ". Look at its triggers, rules, policies and"
+                + " conflict clauses. If that is intended, write with WriteMode.allowingSkippedRows().");
+    }
+
+    /** How many of the new rows have an old one with which they meet a condition. */
+    long countPresent(String source, String condition) throws SQLException {
+        return server.number("SELECT count(*) FROM " + source + " WHERE EXISTS (SELECT 1 FROM " + table()
+                + " AS rondo_old WHERE " + condition + server.latestRows() + ")");
+    }
+
+    /**
+     * The condition under which an upsert leaves an old row as it is.
+     *
+     * @param equal the format of a comparison of two values that may be null
+     * @param sums as in {@link #assignments}
+     */
+    String changesNothing(String equal, boolean sums) {
+        return each(
+                updatedColumns(),
+                column -> String.format(equal, "rondo_old." + column, newValue(column, sums)),
+                " AND ");
     }
 
     String insert(String source) {
@@ -198,17 +245,17 @@ final class Load {
      * @param sums whether the statement is to do the adding
      */
     String assignments(String owner, boolean sums) {
-        List<String> changed = columns.stream()
-                .filter(column -> !change.key().contains(column))
-                .toList();
-        return each(
-                changed,
-                column -> owner + column + " = "
-                        + (sums && change.added().contains(column)
-                                ? "COALESCE(rondo_old.%1$s + rondo_new.%1$s, rondo_old.%1$s, rondo_new.%1$s)"
-                                        .formatted(column)
-                                : "rondo_new." + column),
-                ", ");
+        return each(updatedColumns(), column -> owner + column + " = " + newValue(column, sums), ", ");
+    }
+
+    List<String> updatedColumns() {
+        return columns.stream().filter(column -> !change.key().contains(column)).toList();
+    }
+
+    private String newValue(String column, boolean sums) {
+        return sums && change.added().contains(column)
+                ? "COALESCE(rondo_old.%1$s + rondo_new.%1$s, rondo_old.%1$s, rondo_new.%1$s)".formatted(column)
+                : "rondo_new." + column;
     }
 
     static String each(List<String> items, UnaryOperator<String> text, String separator) {

@@ -37,6 +37,7 @@ final class MariaDbServer extends Server {
 
     private final boolean isMariaDb;
     private String lock;
+    private boolean hadSnapshotIsolation;
 
     /** Without these modes, values that do not fit would be cut, 0 would draw a new id, and '' might become null. */
     MariaDbServer(Session session, JdbcUrl url, String job) throws SQLException {
@@ -52,9 +53,21 @@ final class MariaDbServer extends Server {
         return REFUSALS.contains(e.getErrorCode());
     }
 
-    /** At this level a statement locks the gaps that it has searched, so jobs on one table take turns. */
+    /**
+     * At this level a statement locks the rows and gaps that it has searched, so writers of one key take turns. With
+     * snapshot isolation, it would instead fail on a row that has changed since the transaction's first query.
+     */
     private void isolate() throws SQLException {
+        if (isOn("innodb_snapshot_isolation")) {
+            run("SET innodb_snapshot_isolation = OFF");
+            hadSnapshotIsolation = true;
+        }
         run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+    }
+
+    /** False also if the server has no such variable. */
+    private boolean isOn(String variable) throws SQLException {
+        return rows("SHOW VARIABLES LIKE '" + variable + "'").contains(List.of(variable, "ON"));
     }
 
     @Override
@@ -137,7 +150,7 @@ final class MariaDbServer extends Server {
     }
 
     @Override
-    void createMarkerTable() throws SQLException {
+    void createMarkerTable(List<String> targets) throws SQLException {
         run("CREATE TABLE IF NOT EXISTS rondo_commits (id VARCHAR(64) PRIMARY KEY, job TEXT NOT NULL,"
                 + " state VARCHAR(16) NOT NULL, latest_call BIGINT NOT NULL, receipts LONGTEXT, ended DATETIME)"
                 + " ENGINE = InnoDB");
@@ -213,6 +226,31 @@ final class MariaDbServer extends Server {
                         load.insertMissing(source));
     }
 
+    /** With {@code useAffectedRows}, an update does not count the rows that it leaves as they are. */
+    @Override
+    Written runUpsert(Load load) throws SQLException {
+        return runUpsert(load, load.source(), load.sameKey());
+    }
+
+    @Override
+    String latestRows() {
+        return " LOCK IN SHARE MODE";
+    }
+
+    /** Views are refused, and there are no rules or policies. */
+    @Override
+    boolean mayDivert(String table) {
+        return false;
+    }
+
+    @Override
+    long rowsChanged() throws SQLException {
+        return rows("SHOW SESSION STATUS WHERE Variable_name IN ('Handler_write', 'Handler_update', 'Handler_delete')")
+                .stream()
+                .mapToLong(row -> Long.parseLong(row.get(1)))
+                .sum();
+    }
+
     /**
      * MySQL lists prepared transactions only to administrators. MariaDB before 10.5 rolls them back with their session,
      * and Galera has none.
@@ -222,7 +260,7 @@ final class MariaDbServer extends Server {
         DatabaseMetaData about = session.connection().getMetaData();
         return about.getDatabaseProductName().equals("MariaDB")
                 && about.getDatabaseMajorVersion() * 100 + about.getDatabaseMinorVersion() >= 1005
-                && !rows("SHOW VARIABLES LIKE 'wsrep_on'").contains(List.of("wsrep_on", "ON"));
+                && !isOn("wsrep_on");
     }
 
     @Override
@@ -243,9 +281,14 @@ final class MariaDbServer extends Server {
     }
 
     @Override
+    boolean isPrepared(Branch branch) throws SQLException {
+        return prepared(branch.marker()).contains(branch);
+    }
+
+    @Override
     void commit(Branch branch) throws SQLException {
         String holder = holder(branch.marker());
-        if (prepared(branch.marker()).contains(branch)) {
+        if (isPrepared(branch)) {
             endSession(holder);
             run("XA COMMIT " + xid(branch));
         }
@@ -268,6 +311,9 @@ final class MariaDbServer extends Server {
     public void close() {
         if (lock != null) {
             quietly("DO RELEASE_LOCK('" + lock + "')");
+        }
+        if (hadSnapshotIsolation) {
+            quietly("SET innodb_snapshot_isolation = ON");
         }
         quietly("SET sql_mode = @rondo_sql_mode, @rondo_sql_mode = NULL");
     }

@@ -67,6 +67,24 @@ abstract class Marker {
         return state.equals(get(Field.STATE));
     }
 
+    /** Whether the job has begun, and has neither published its rows nor ended. */
+    boolean isPending() throws SQLException {
+        return get(Field.STATE) != null && !is(PUBLISHED) && get(Field.ENDED) == null;
+    }
+
+    /** Sets the state and reads it back. Rows that came without their marker would be copied again. */
+    void advance(String state) throws SQLException {
+        setState(state);
+        require(state);
+    }
+
+    void require(String state) throws SQLException {
+        if (!is(state)) {
+            throw new SQLException("The marker " + id + " is not '" + state + "', although the database has reported"
+                    + " no error. Look at the triggers, rules and policies of " + TableMarker.TABLE + ".");
+        }
+    }
+
     List<String> receipts() throws SQLException {
         String lines = get(Field.RECEIPTS);
         return lines == null ? List.of() : lines.lines().toList();

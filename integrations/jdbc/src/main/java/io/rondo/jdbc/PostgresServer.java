@@ -44,6 +44,25 @@ final class PostgresServer extends Server {
               FROM c JOIN pg_type ON pg_type.oid = id WHERE typtype = 'd' OR typcategory = 'A')
             SELECT DISTINCT ON (attnum) attname, format_type(id, mod), list FROM c ORDER BY attnum, depth DESC""";
 
+    /** Partitions, children and the tables behind a view may have triggers of their own. */
+    private static final String MAY_DIVERT = """
+            (SELECT relkind <> 'r' OR relhassubclass OR relhasrules OR relrowsecurity
+               OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal)
+             FROM pg_class c WHERE oid = %s::regclass)""";
+
+    private static final String ROWS_CHANGED = """
+            SELECT coalesce(sum(pg_stat_get_xact_tuples_inserted(oid) + pg_stat_get_xact_tuples_updated(oid)
+              + pg_stat_get_xact_tuples_deleted(oid)), 0)
+            FROM pg_class WHERE relkind = 'r' AND relnamespace <> 'pg_catalog'::regnamespace""";
+
+    /** The rights that others have on a relation of this user. The role "public" stands for all. */
+    private static final String GRANTS = """
+            SELECT privilege_type, quote_ident(role) FROM (
+              SELECT privilege_type, coalesce(rolname, 'public') AS role
+              FROM pg_class c CROSS JOIN aclexplode(relacl) LEFT JOIN pg_roles r ON r.oid = grantee
+              WHERE c.oid = '%s'::regclass AND grantee <> relowner AND pg_has_role(relowner, 'USAGE')) AS grants
+            WHERE %s""";
+
     private final String name;
 
     PostgresServer(Session session, JdbcUrl url, String job, String name) {
@@ -58,6 +77,12 @@ final class PostgresServer extends Server {
 
     static String literal(String text) {
         return (text.contains("\\") ? "E'" : "'") + text.replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+
+    /** The SQL state of a failure, also of one that has become a refusal. */
+    static String stateOf(Exception e) {
+        Throwable cause = e instanceof IllegalPlan ? e.getCause() : e;
+        return cause instanceof SQLException failure ? String.valueOf(failure.getSQLState()) : "";
     }
 
     boolean holds(String condition) throws SQLException {
@@ -139,12 +164,25 @@ final class PostgresServer extends Server {
     void createStaging(String staging, String declarations) throws SQLException {
         run(createStagingTable(staging) + " (rondo_attempt bigint, " + declarations
                 + ") WITH (autovacuum_enabled = false)");
+        revokeGrants(staging, "true");
     }
 
     @Override
     void createStaging(String staging, String table, List<String> columns) throws SQLException {
         run(createStagingTable(staging) + " WITH (autovacuum_enabled = false) AS SELECT 0::bigint AS rondo_attempt, "
                 + String.join(", ", columns) + " FROM " + table + " WITH NO DATA");
+        revokeGrants(staging, "true");
+    }
+
+    /**
+     * Takes back what default privileges have granted on a relation. Called in the transaction that creates it.
+     *
+     * @param condition on a grant's {@code role} and {@code privilege_type}
+     */
+    void revokeGrants(String relation, String condition) throws SQLException {
+        for (List<String> grant : rows(GRANTS.formatted(relation, condition))) {
+            run("REVOKE " + grant.get(0) + " ON " + relation + " FROM " + grant.get(1));
+        }
     }
 
     private static String kept(String staging) {
@@ -161,6 +199,7 @@ final class PostgresServer extends Server {
         String staging = load.stagingName();
         if (holds("(SELECT relpersistence = 'u' FROM pg_class WHERE oid = '" + staging + "'::regclass)")) {
             run("CREATE MATERIALIZED VIEW " + kept(staging) + " AS SELECT * FROM " + staging);
+            revokeGrants(kept(staging), "true");
             run("ANALYZE " + kept(staging));
             load.requireAllRows();
         }
@@ -187,20 +226,28 @@ final class PostgresServer extends Server {
 
     /** A job keeps the marker that it has, even if publications change. */
     @Override
-    Marker marker(String id) throws SQLException {
+    Marker marker(String id, List<String> targets) throws SQLException {
         Marker comments = new CommentMarker(this, id, job);
-        Marker row = super.marker(id);
+        Marker row = super.marker(id, targets);
         boolean inCatalog = comments.get(Marker.Field.STATE) != null
                 || (publishesNewTables() && row.get(Marker.Field.STATE) == null);
         return inCatalog ? comments : row;
     }
 
+    /** Other users' jobs share the table, so a role keeps the rights that it has on this job's targets too. */
     @Override
-    void createMarkerTable() throws SQLException {
-        transaction(() -> create(
-                TableMarker.TABLE,
-                "id text PRIMARY KEY, job text NOT NULL, state text NOT NULL, latest_call bigint NOT NULL,"
-                        + " receipts text[], ended timestamptz"));
+    void createMarkerTable(List<String> targets) throws SQLException {
+        String deniedOnTarget = Load.each(
+                targets,
+                target -> "NOT has_table_privilege(role, to_regclass(" + literal(target) + "), privilege_type)",
+                " OR ");
+        transaction(() -> {
+            create(
+                    TableMarker.TABLE,
+                    "id text PRIMARY KEY, job text NOT NULL, state text NOT NULL, latest_call bigint NOT NULL,"
+                            + " receipts text[], ended timestamptz");
+            revokeGrants(TableMarker.TABLE, deniedOnTarget);
+        });
     }
 
     /**
@@ -291,20 +338,32 @@ final class PostgresServer extends Server {
         return new AppendProof(this).holdsFor(loads);
     }
 
-    /**
-     * One statement has one snapshot, so a row that another session adds meanwhile cannot slip between its halves. The
-     * count makes the update run first.
-     */
     @Override
-    List<String> upsert(Load load, String source) {
-        String assignments = load.assignments("", true);
-        return List.of(
-                assignments.isEmpty()
-                        ? load.insertMissing(source)
-                        : "WITH rondo_updated AS (UPDATE " + load.table() + " AS rondo_old SET " + assignments
-                                + " FROM "
-                                + source + " WHERE " + load.sameKey() + " RETURNING 1) " + load.insertMissing(source)
-                                + " AND (SELECT count(*) FROM rondo_updated) >= 0");
+    List<String> upsert(Load load, String source) throws SQLException {
+        return new PostgresUpsert(this, load).statements();
+    }
+
+    @Override
+    Written runUpsert(Load load) throws SQLException {
+        return new PostgresUpsert(this, load).run();
+    }
+
+    @Override
+    boolean mayDivert(String table) throws SQLException {
+        return holds(MAY_DIVERT.formatted(literal(table)));
+    }
+
+    @Override
+    long rowsChanged() throws SQLException {
+        return number(ROWS_CHANGED);
+    }
+
+    /** The rows of foreign tables are not counted. */
+    @Override
+    boolean countsAllChanges() throws SQLException {
+        return holds("current_setting('track_counts')::boolean AND NOT EXISTS (SELECT FROM pg_locks"
+                + " JOIN pg_foreign_table ON ftrelid = relation WHERE pid = pg_backend_pid()"
+                + " AND mode = 'RowExclusiveLock')");
     }
 
     @Override
@@ -323,9 +382,7 @@ final class PostgresServer extends Server {
             run("PREPARE TRANSACTION '" + gid(branch) + "'");
             return true;
         } catch (SQLException | IllegalPlan e) {
-            Throwable cause = e instanceof IllegalPlan ? e.getCause() : e;
-            if (cause instanceof SQLException failure
-                    && UNPREPARABLE_STATES.contains(String.valueOf(failure.getSQLState()))) {
+            if (UNPREPARABLE_STATES.contains(stateOf(e))) {
                 quietly("ROLLBACK");
                 return false;
             }
@@ -334,8 +391,13 @@ final class PostgresServer extends Server {
     }
 
     @Override
+    boolean isPrepared(Branch branch) throws SQLException {
+        return prepared(branch.marker()).contains(branch);
+    }
+
+    @Override
     void commit(Branch branch) throws SQLException {
-        if (prepared(branch.marker()).contains(branch)) {
+        if (isPrepared(branch)) {
             finish("COMMIT", branch);
         }
     }
@@ -345,7 +407,7 @@ final class PostgresServer extends Server {
         try {
             run(verb + " PREPARED '" + gid(branch) + "'");
         } catch (IllegalPlan e) {
-            if (prepared(branch.marker()).contains(branch)) {
+            if (isPrepared(branch)) {
                 throw new SQLException(e.getMessage(), e);
             }
         }

@@ -172,11 +172,12 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     // The marker
 
-    Marker marker(String id) throws SQLException {
-        return new TableMarker(this, id, job);
+    /** @param targets the job's tables */
+    Marker marker(String id, List<String> targets) throws SQLException {
+        return new TableMarker(this, id, job, targets);
     }
 
-    abstract void createMarkerTable() throws SQLException;
+    abstract void createMarkerTable(List<String> targets) throws SQLException;
 
     /** Makes this call the latest. Ends the sessions and the prepared transactions of earlier ones. */
     abstract void takeOver(Marker marker, long call) throws SQLException;
@@ -216,12 +217,46 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return false;
     }
 
-    abstract List<String> upsert(Load load, String source);
+    /** The statements of an upsert: an update unless all columns are in the key, and then an insert. */
+    abstract List<String> upsert(Load load, String source) throws SQLException;
 
-    void runUpsert(Load load) throws SQLException {
-        for (String statement : upsert(load, load.source())) {
-            run(statement);
+    abstract Written runUpsert(Load load) throws SQLException;
+
+    /**
+     * Runs an upsert in a database whose locks keep other writers from its keys until the transaction ends.
+     *
+     * @param settled the condition under which an old row that the update has not counted needed none
+     */
+    Written runUpsert(Load load, String source, String settled) throws SQLException {
+        boolean updates = !load.updatedColumns().isEmpty();
+        long unchanged = updates ? 0 : load.countPresent(source, load.sameKey());
+        long before = rowsChanged();
+        long changed = 0;
+        for (String statement : upsert(load, source)) {
+            changed += run(statement);
         }
+        if (updates && changed < load.rows()) {
+            long elsewhere = rowsChanged() - before - changed;
+            // The rows of a view with triggers are found here, and are also changes elsewhere.
+            unchanged = Math.max(0, load.countPresent(source, settled) - changed - Math.max(0, elsewhere));
+        }
+        return new Written(changed, unchanged, before);
+    }
+
+    /** What ends a query that must see the latest rows, whatever the transaction's snapshot is. */
+    String latestRows() {
+        return "";
+    }
+
+    /** Whether a trigger, a rule or a policy may keep a statement from deleting or updating a row. */
+    abstract boolean mayDivert(String table) throws SQLException;
+
+    /** A counter of the rows that this session has inserted, updated or deleted in any table, also by triggers. */
+    abstract long rowsChanged() throws SQLException;
+
+    /** Whether {@link #rowsChanged} has seen all that this transaction has done. */
+    boolean countsAllChanges() throws SQLException {
+        return true;
     }
 
     /** Sees to it that the rows outlive a crash of the server. */
@@ -236,6 +271,10 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Returns false if this work cannot be prepared; it has then been {@linkplain #rehearse rehearsed}. */
     boolean prepare(Branch branch, Work work) throws SQLException {
         rehearse(work);
+        return false;
+    }
+
+    boolean isPrepared(Branch branch) throws SQLException {
         return false;
     }
 

@@ -5,9 +5,12 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -123,17 +126,34 @@ final class SqliteServer extends Server {
         return STAGING + "." + name;
     }
 
-    /** Those who may not read the database may not read its next rows either. */
     private String createStagingTable(String name) throws SQLException {
         try {
-            if (stagingFile.toFile().createNewFile()
-                    && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
-                Files.setPosixFilePermissions(stagingFile, Files.getPosixFilePermissions(file));
+            if (!Files.exists(stagingFile)) {
+                createStagingFile();
             }
         } catch (IOException e) {
             throw new SQLException("The staging file " + stagingFile + " cannot be created: " + e.getMessage(), e);
         }
         return "CREATE TABLE IF NOT EXISTS " + staging(name);
+    }
+
+    /** Those who may not read the database may not open this file either, not even while it is empty. */
+    private void createStagingFile() throws IOException {
+        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
+            Files.createFile(stagingFile);
+            return;
+        }
+        PosixFileAttributes database = Files.readAttributes(file, PosixFileAttributes.class);
+        Files.createFile(
+                stagingFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        String mode = PosixFilePermissions.toString(database.permissions());
+        try {
+            Files.getFileAttributeView(stagingFile, PosixFileAttributeView.class)
+                    .setGroup(database.group());
+        } catch (FileSystemException notInThatGroup) {
+            mode = mode.substring(0, 3) + mode.substring(6).repeat(2); // the file's group gets what all others have
+        }
+        Files.setPosixFilePermissions(stagingFile, PosixFilePermissions.fromString(mode));
     }
 
     @Override
@@ -168,7 +188,7 @@ final class SqliteServer extends Server {
     }
 
     @Override
-    void createMarkerTable() throws SQLException {
+    void createMarkerTable(List<String> targets) throws SQLException {
         run("CREATE TABLE IF NOT EXISTS rondo_commits (id TEXT PRIMARY KEY, job TEXT NOT NULL, state TEXT NOT NULL,"
                 + " latest_call INTEGER NOT NULL, receipts TEXT, ended TEXT)");
     }
@@ -210,10 +230,10 @@ final class SqliteServer extends Server {
 
     /** SQLite adds decimals and large whole numbers as doubles, so the sums are made here, in a copy of the rows. */
     @Override
-    void runUpsert(Load load) throws SQLException {
+    Written runUpsert(Load load) throws SQLException {
+        String settled = load.sameKey() + " AND " + load.changesNothing("%s IS %s COLLATE BINARY", false);
         if (load.change().added().isEmpty()) {
-            super.runUpsert(load);
-            return;
+            return runUpsert(load, load.source(), settled);
         }
         run("CREATE TEMP TABLE rondo_sums AS " + load.select());
         for (Map.Entry<String, SqlType> column : load.types().entrySet()) {
@@ -221,10 +241,19 @@ final class SqliteServer extends Server {
                 addOldValues(load, quoted(column.getKey()), column.getValue());
             }
         }
-        for (String statement : upsert(load, "rondo_sums AS rondo_new")) {
-            run(statement);
-        }
+        Written written = runUpsert(load, "rondo_sums AS rondo_new", settled);
         run("DROP TABLE temp.rondo_sums");
+        return written;
+    }
+
+    @Override
+    boolean mayDivert(String table) throws SQLException {
+        return number("SELECT count(*) FROM sqlite_master WHERE type = 'trigger'") > 0;
+    }
+
+    @Override
+    long rowsChanged() throws SQLException {
+        return number("SELECT total_changes()");
     }
 
     private void addOldValues(Load load, String column, SqlType type) throws SQLException {

@@ -88,12 +88,17 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
         }
     }
 
+    /** Evidence: the database's count of the rows that it has added. The committer counts them once more. */
     private void flush() throws Exception {
         link.call(session -> {
             try (Server server = Server.on(session, url, job, staging.name())) {
                 int arrived = inDoubt ? countArrived(server) : 0;
                 inDoubt = true;
-                batch.send(server, arrived);
+                long staged = arrived + batch.send(server, arrived);
+                if (staged != rows - sentRows) {
+                    throw new SQLException("The staging table " + staging.name() + " has taken " + staged + " of "
+                            + (rows - sentRows) + " rows. Remove the trigger that it has been given.");
+                }
                 return null;
             }
         });

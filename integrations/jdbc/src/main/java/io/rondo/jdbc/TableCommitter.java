@@ -81,10 +81,16 @@ final class TableCommitter implements Committer {
     private void run(Session session, Step step) throws SQLException {
         String id = tables.get(0).name();
         try (Server server = Server.on(session, database.url(), job, PostgresServer.sessionName(id, call))) {
-            step.run(server, server.marker(id));
+            step.run(
+                    server,
+                    server.marker(id, tables.stream().map(StagingTable::table).toList()));
         }
     }
 
+    /**
+     * Evidence: the marker is read back with this call's number, and each staging table's columns are read from the
+     * catalog, with one for each component.
+     */
     @Override
     public void reserve() throws Exception {
         once((server, marker) -> {
@@ -103,6 +109,10 @@ final class TableCommitter implements Committer {
         });
     }
 
+    /**
+     * Evidence: the counts of {@link Load}, or an {@link AppendProof}. After that, the server lists the transaction as
+     * prepared, or the marker is read back as checked.
+     */
     @Override
     public String prepare(List<String> written) throws Exception {
         patiently((server, marker) -> {
@@ -110,6 +120,11 @@ final class TableCommitter implements Committer {
             List<Load> loads = check(server, marker, written);
             String digest = digest(loads.stream().map(Load::change).toList());
             boolean prepared = tryOut(server, marker, loads);
+            if (!prepared) {
+                marker.require(Marker.CHECKED);
+            } else if (!server.isPrepared(new Branch(marker.id, call))) {
+                throw new SQLException("The database does not list the transaction that it has just prepared.");
+            }
             vote = new Vote(prepared ? call : Vote.UNPREPARED, digest);
         });
         return vote.text();
@@ -186,19 +201,22 @@ final class TableCommitter implements Committer {
         for (Load load : loads) {
             load.writeNewRows();
         }
-        marker.setState(Marker.PUBLISHED);
+        marker.advance(Marker.PUBLISHED);
     }
 
+    /** Evidence: the marker is read back as published, which it becomes only in the transaction that has the rows. */
     @Override
     public void publish(String prepared) throws Exception {
-        Vote given = Vote.parse(prepared);
-        patiently((server, marker) -> {
-            if (given.call() != Vote.UNPREPARED) {
-                commit(server, marker, given);
-            } else if (!marker.is(Marker.PUBLISHED)) {
-                copyNow(server, marker, given, Marker.CHECKED);
-            }
-        });
+        patiently((server, marker) -> publish(server, marker, Vote.parse(prepared)));
+    }
+
+    private void publish(Server server, Marker marker, Vote given) throws SQLException {
+        if (given.call() != Vote.UNPREPARED) {
+            commit(server, marker, given);
+        } else if (!marker.is(Marker.PUBLISHED)) {
+            copyNow(server, marker, given, Marker.CHECKED);
+        }
+        marker.require(Marker.PUBLISHED);
     }
 
     /** The database forgets a transaction when it ends, so only the marker tells an earlier commit from a rollback. */
@@ -276,9 +294,16 @@ final class TableCommitter implements Committer {
         }
     }
 
+    /**
+     * Evidence: staged rows of a job that has committed are dropped only while the marker says that they are published,
+     * since a crash or a failover may have undone that. At the end the marker is read back as ended.
+     */
     @Override
     public void clean(Optional<String> published) throws Exception {
         Step step = (server, marker) -> {
+            if (published.isPresent() && marker.isPending()) {
+                publish(server, marker, Vote.parse(published.get()));
+            }
             try {
                 server.takeOver(marker, call);
             } catch (IllegalPlan refused) {
@@ -291,6 +316,9 @@ final class TableCommitter implements Committer {
                 server.dropStaging(table.name());
             }
             server.transaction(marker::end);
+            if (marker.get(Marker.Field.ENDED) == null) {
+                throw new SQLException("The marker " + marker.id + " does not show the job's end.");
+            }
             marker.removeOld();
             if (published.isEmpty() && marker.is(Marker.PUBLISHED)) {
                 throw committedByHand();

@@ -9,13 +9,15 @@ final class TableMarker extends Marker {
     static final String TABLE = "rondo_commits";
 
     private final Server server;
+    private final List<String> targets;
     private final Session session;
     private final boolean postgres;
     private boolean tableSeen;
 
-    TableMarker(Server server, String id, String job) {
+    TableMarker(Server server, String id, String job, List<String> targets) {
         super(id, job);
         this.server = server;
+        this.targets = targets;
         this.session = server.session;
         this.postgres = session.dialect() == Dialect.POSTGRES;
     }
@@ -28,7 +30,7 @@ final class TableMarker extends Marker {
     @Override
     void createStore() throws SQLException {
         if (!tableExists()) {
-            server.createMarkerTable();
+            server.createMarkerTable(targets);
         }
     }
 

@@ -15,7 +15,7 @@ public final class WriteMode {
     /** The condition of {@link #replaceAll}. */
     static final String ALL_ROWS = "1 = 1";
 
-    private static final WriteMode APPEND = new WriteMode("", List.of(), List.of(), false);
+    private static final WriteMode APPEND = new WriteMode("", List.of(), List.of(), false, false);
 
     /** The SQL of the condition under which old rows go, or empty if all stay. */
     private final String replaced;
@@ -23,12 +23,15 @@ public final class WriteMode {
     private final List<String> key;
     private final List<String> added;
     private final boolean createsTable;
+    private final boolean allowsSkippedRows;
 
-    private WriteMode(String replaced, List<String> key, List<String> added, boolean createsTable) {
+    private WriteMode(
+            String replaced, List<String> key, List<String> added, boolean createsTable, boolean allowsSkippedRows) {
         this.replaced = replaced;
         this.key = key;
         this.added = added;
         this.createsTable = createsTable;
+        this.allowsSkippedRows = allowsSkippedRows;
     }
 
     /** Adds the rows. */
@@ -56,7 +59,7 @@ public final class WriteMode {
         if (KeyOrigin.readsClock(condition)) {
             throw readsClock(condition);
         }
-        return new WriteMode(condition, List.of(), List.of(), false);
+        return new WriteMode(condition, List.of(), List.of(), false, false);
     }
 
     static IllegalPlan readsClock(String condition) {
@@ -72,7 +75,7 @@ public final class WriteMode {
      *     or have a unique index
      */
     public static WriteMode upsert(String key, String... more) {
-        return new WriteMode("", names(key, more), List.of(), false);
+        return new WriteMode("", names(key, more), List.of(), false, false);
     }
 
     /**
@@ -89,12 +92,24 @@ public final class WriteMode {
         List<String> all = Stream.concat(added.stream(), names(component, more).stream())
                 .distinct()
                 .toList();
-        return new WriteMode(replaced, key, all, createsTable);
+        return new WriteMode(replaced, key, all, createsTable, allowsSkippedRows);
     }
 
     /** The same mode, which creates the table from the record if there is none. An upsert's key is its primary key. */
     public WriteMode creatingTable() {
-        return new WriteMode(replaced, key, added, true);
+        return new WriteMode(replaced, key, added, true, allowsSkippedRows);
+    }
+
+    /**
+     * The same mode for a table that ignores some changes on purpose, as a trigger does that drops duplicates or keeps
+     * the newer of two versions. Without it, a row that is written nowhere fails the job.
+     */
+    public WriteMode allowingSkippedRows() {
+        return new WriteMode(replaced, key, added, createsTable, true);
+    }
+
+    boolean allowsSkippedRows() {
+        return allowsSkippedRows;
     }
 
     String replaced() {

@@ -6,14 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.io.Attempt;
-import io.rondo.api.io.Committer;
 import io.rondo.api.io.RecordReader;
-import io.rondo.api.io.Sink;
-import io.rondo.api.io.SinkWriter;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.formats.row.Column;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.database.Clients;
@@ -23,16 +20,19 @@ import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TimeZone;
-import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
@@ -59,53 +59,6 @@ class WritingTest {
     record Sale(Long id, String country, Integer amount) {}
 
     record Total(String country, long orders, BigDecimal amount) {}
-
-    /** One job on one sink, step by step. */
-    private static final class Job<R> implements AutoCloseable {
-        private final String name = UUID.randomUUID().toString();
-        private Sink<Object, R> sink;
-        private long call;
-        private String prepared;
-        private boolean published;
-
-        Job(Sink<Object, R> sink) {
-            this.sink = sink;
-        }
-
-        Committer committer() throws Exception {
-            return sink.committer(name, ++call);
-        }
-
-        Job<R> prepare(List<R> rows) throws Exception {
-            String receipt = stage(rows);
-            prepared = committer().prepare(List.of(receipt));
-            return this;
-        }
-
-        String stage(List<R> rows) throws Exception {
-            committer().reserve();
-            try (SinkWriter<Object, R> writer = sink.open(new Attempt(name, 0, 1, Object.class))) {
-                for (R row : rows) {
-                    writer.write(null, row);
-                }
-                return writer.prepare();
-            }
-        }
-
-        void publish() throws Exception {
-            committer().publish(prepared);
-            published = true;
-        }
-
-        @Override
-        public void close() {
-            try {
-                committer().clean(published ? Optional.of(prepared) : Optional.empty());
-            } catch (Exception e) {
-                throw new AssertionError(e);
-            }
-        }
-    }
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -344,6 +297,245 @@ class WritingTest {
         }
         assertEquals(1, schema.sql("SELECT id FROM sales").size());
         assertEquals(List.of("1"), schema.sql("SELECT count(*) FROM totals WHERE amount = 0.3"));
+    }
+
+    record Id(long id) {}
+
+    /** Runs a step while another transaction holds a change, and commits that once the step waits for it. */
+    private void beside(String change, Callable<?> step) throws Exception {
+        String waiting = schema.kind().isPostgres()
+                ? "SELECT 1 FROM pg_locks WHERE NOT granted"
+                : "SELECT 1 FROM information_schema.global_status WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'"
+                        + " AND variable_value > 0";
+        FutureTask<?> task = new FutureTask<>(step);
+        try (Connection other = DriverManager.getConnection(schema.url());
+                Connection watcher = DriverManager.getConnection(schema.url())) {
+            other.setAutoCommit(false);
+            for (String statement : change.split(";", -1)) {
+                Clients.sql(other, statement);
+            }
+            new Thread(task).start();
+            while (!task.isDone() && Clients.sql(watcher, waiting).isEmpty()) {
+                LockSupport.parkNanos(2_000_000);
+            }
+            other.commit();
+        }
+        task.get();
+    }
+
+    /** The change meets the transaction that counts: the prepared one, or that after the decision. */
+    private <R extends Record> void writeBeside(String change, String table, Class<R> type, WriteMode mode, R row)
+            throws Exception {
+        try (Job<R> job = new Job<>(Jdbc.database(schema.url()).table(table, type, mode))) {
+            if (schema.kind().prepares()) {
+                beside(change, () -> job.prepare(List.of(row)));
+                job.publish();
+            } else {
+                job.prepare(List.of(row));
+                beside(change, () -> {
+                    job.publish();
+                    return null;
+                });
+            }
+        }
+    }
+
+    private void assertUpsertFollowsOtherWriters(String table) throws Exception {
+        WriteMode add = WriteMode.upsert("id").adding("amount");
+        String delete = "DELETE FROM sales WHERE id = 1";
+        schema.sql("DELETE FROM sales");
+        writeBeside("INSERT INTO sales VALUES (1, 'BE', 5, 'old')", table, Sale.class, add, sale(1, "NL", 100));
+        assertSales("1 NL 105 old");
+        writeBeside("UPDATE sales SET amount = 7", table, Sale.class, add, sale(1, "NL", 100));
+        assertSales("1 NL 107 old");
+        writeBeside(delete, table, Sale.class, add, sale(1, "NL", 100));
+        assertSales("1 NL 100 new");
+        writeBeside(
+                delete + "; INSERT INTO sales VALUES (1, 'BE', 1, 'old')", table, Sale.class, add, sale(1, "NL", 2));
+        assertSales("1 NL 3 old");
+        writeBeside("UPDATE sales SET id = 2", table, Sale.class, add, sale(1, "NL", 100));
+        assertSales("1 NL 100 new", "2 NL 3 old");
+        writeBeside("UPDATE sales SET id = 3 WHERE id = 2", table, Sale.class, add, sale(3, "NL", 1));
+        assertSales("1 NL 100 new", "3 NL 4 old");
+    }
+
+    /** The server of MariaDB has snapshot isolation on. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SQLITE")
+    void anUpsertComesAfterTheTransactionThatItWaitsFor(Kind kind) throws Exception {
+        use(kind);
+        assertUpsertFollowsOtherWriters("sales");
+        schema.sql("CREATE TABLE ids (id bigint PRIMARY KEY); INSERT INTO ids VALUES (1)");
+        writeBeside("DELETE FROM ids", "ids", Id.class, WriteMode.upsert("id"), new Id(1));
+        writeBeside("INSERT INTO ids VALUES (2)", "ids", Id.class, WriteMode.upsert("id"), new Id(2));
+        assertEquals(List.of("1", "2"), schema.sql("SELECT id FROM ids ORDER BY id"));
+    }
+
+    @Test
+    void soDoesOneThroughAViewIntoPartitionsWhoseTriggerSkipsNeedlessUpdates() throws Exception {
+        schema = databases.newSchema(Kind.POSTGRES_XA);
+        schema.sql("""
+                CREATE TABLE sales (id bigint PRIMARY KEY, country text, amount int, note text DEFAULT 'new')
+                  PARTITION BY RANGE (id);
+                CREATE TABLE low PARTITION OF sales FOR VALUES FROM (0) TO (2);
+                CREATE TABLE high PARTITION OF sales DEFAULT;
+                CREATE TRIGGER skips BEFORE UPDATE ON sales FOR EACH ROW
+                  EXECUTE FUNCTION suppress_redundant_updates_trigger();
+                CREATE VIEW shown AS TABLE sales""");
+        assertUpsertFollowsOtherWriters("shown");
+        write(WriteMode.upsert("id"), sale(1, "NL", 100), sale(3, "BE", 4), sale(4, "NL", 4));
+        write(WriteMode.upsert("id").adding("amount"), sale(1, "NL", 0));
+        assertSales("1 NL 100 new", "3 BE 4 old", "4 NL 4 new");
+    }
+
+    @Test
+    void anUpsertThatChangesNothingIsDoneThoughMariaDbCountsOnlyChangedRows() throws Exception {
+        use(Kind.MARIADB);
+        schema = new Schema(Kind.MARIADB, schema.name(), schema.url() + "&useAffectedRows=true");
+        write(WriteMode.upsert("id"), sale(1, "NL", 10), sale(2, "BE", 21), sale(3, "NL", 3));
+        assertSales("1 NL 10 old", "2 BE 21 old", "3 NL 3 new");
+    }
+
+    /** Makes the table skip an event for the rows from Belgium, after a statement. */
+    private void skipBelgians(String event, String statement) {
+        String when = "skips_%1$s BEFORE %1$s ON sales FOR EACH ROW WHEN (%2$s.country = 'BE')"
+                .formatted(event, event.equals("DELETE") ? "OLD" : "NEW");
+        Clients.sql(
+                schema.url(),
+                schema.kind() == Kind.SQLITE
+                        ? "CREATE TRIGGER " + when + " BEGIN " + statement + " SELECT RAISE(IGNORE); END"
+                        : "CREATE FUNCTION skip_" + event + "() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "
+                                + statement + " RETURN NULL; END$$; CREATE TRIGGER " + when + " EXECUTE FUNCTION skip_"
+                                + event + "()");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "POSTGRES_XA", "SQLITE"})
+    void aRowThatATriggerSwallowsFailsTheJobUnlessThatIsAllowed(Kind kind) throws Exception {
+        use(kind);
+        skipBelgians("INSERT", "");
+        skipBelgians("UPDATE", "");
+        WriteMode upsert = WriteMode.upsert("id");
+        for (WriteMode mode : List.of(APPEND, WriteMode.replaceAll(), upsert)) {
+            assertRefusedBeforeTheDecision("skipped 1 of the job's 2", mode, sale(3, "NL", 3), sale(4, "BE", 4));
+        }
+        assertRefusedBeforeTheDecision("skipped 1 of the job's 2", upsert, sale(1, "NL", 3), sale(2, "BE", 4));
+        write(upsert, sale(1, "NL", 11), sale(2, "BE", 20));
+        skipBelgians("DELETE", "");
+        assertRefusedBeforeTheDecision("kept 1 of the 2", WriteMode.replaceAll(), sale(3, "NL", 3));
+        assertSales("1 NL 11 old", "2 BE 20 old");
+        write(WriteMode.replaceAll().allowingSkippedRows(), sale(3, "NL", 3), sale(4, "BE", 4));
+        assertSales("2 BE 20 old", "3 NL 3 new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "POSTGRES_XA", "SQLITE"})
+    void aTriggerMayRouteRowsElsewhere(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("CREATE TABLE routed (id bigint)");
+        skipBelgians("INSERT", "INSERT INTO routed VALUES (NEW.id);");
+        skipBelgians("UPDATE", "INSERT INTO routed VALUES (NEW.id);");
+        skipBelgians("DELETE", "INSERT INTO routed VALUES (-OLD.id);");
+        write(APPEND, sale(3, "BE", 3));
+        write(WriteMode.upsert("id"), sale(1, "NL", 1), sale(2, "BE", 2), sale(4, "BE", 4));
+        write(WriteMode.replaceAll(), sale(5, "BE", 5), sale(6, "NL", 6));
+        assertSales("2 BE 20 old", "6 NL 6 new");
+        assertEquals(List.of("-2", "2", "3", "4", "5"), schema.sql("SELECT id FROM routed ORDER BY id"));
+    }
+
+    @Test
+    void rulesPoliciesAndConflictClausesSwallowNothingUnnoticed() throws Exception {
+        use(Kind.POSTGRES);
+        schema.sql("CREATE TABLE routed (id bigint); CREATE RULE routes AS ON INSERT TO sales"
+                + " DO INSTEAD INSERT INTO routed VALUES (NEW.id)");
+        write(WriteMode.upsert("id"), sale(1, "NL", 11), sale(3, "NL", 3));
+        schema.sql("CREATE OR REPLACE RULE routes AS ON INSERT TO sales"
+                + " DO INSTEAD INSERT INTO routed SELECT NEW.id WHERE NEW.country = 'NL'");
+        write(APPEND, sale(4, "NL", 4));
+        assertEquals(List.of("3", "4"), schema.sql("SELECT id FROM routed ORDER BY id"));
+        assertRefusedBeforeTheDecision("skipped 1", APPEND, sale(4, "BE", 4));
+        schema.sql("""
+                DROP RULE routes ON sales;
+                ALTER TABLE sales DROP CONSTRAINT sales_pkey, ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+                CREATE POLICY sees ON sales FOR SELECT USING (true);
+                CREATE POLICY dutch ON sales USING (country = 'NL')""");
+        assertRefusedBeforeTheDecision("Row-level security", WriteMode.upsert("id"), sale(2, "NL", 2));
+        assertRefusedBeforeTheDecision("kept 1 of the 2", WriteMode.replaceAll());
+        write(WriteMode.upsert("id"), sale(1, "NL", 12), sale(5, "NL", 5));
+        assertSales("1 NL 12 old", "2 BE 20 old", "5 NL 5 new");
+
+        schema = databases.newSchema(Kind.SQLITE);
+        schema.sql("CREATE TABLE sales (id bigint, country text NOT NULL ON CONFLICT IGNORE, amount int)");
+        assertRefusedBeforeTheDecision("skipped 1", APPEND, sale(1, null, 1));
+    }
+
+    @Test
+    void rowsDoNotComeWithoutTheirMarker() throws Exception {
+        use(Kind.POSTGRES);
+        try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
+            schema.sql(
+                    "CREATE RULE skips AS ON UPDATE TO rondo_commits WHERE NEW.state = 'published' DO INSTEAD NOTHING");
+            assertRefused("marker .* is not 'published'", job::publish);
+            assertSales("1 NL 10 old", "2 BE 20 old");
+        }
+    }
+
+    /** The statements put the database back, as a failover to a replica that lags does. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB_AS_MYSQL", "SQLITE"})
+    void stagedRowsAreNotDroppedIfTheirPublicationHasBeenLost(Kind kind) throws Exception {
+        use(kind);
+        try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
+            job.publish();
+            schema.sql("DELETE FROM sales WHERE id = 3; UPDATE rondo_commits SET state = 'checked'");
+        }
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 3 new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    void anOptionalComponentNeedsItsColumn(Kind kind) throws Exception {
+        record Offer(
+                long id,
+                String country,
+                @Column(optional = true) String coupon) {}
+        use(kind);
+        String message;
+        try (Job<Offer> job = new Job<>(Jdbc.database(schema.url()).table("sales", Offer.class))) {
+            message = assertRefused("no column coupon", () -> job.committer().reserve());
+        }
+        schema.sql(message.substring(message.indexOf("ALTER TABLE"), message.indexOf(", or write")));
+        write("sales", Offer.class, APPEND, List.of(new Offer(3, "NL", "SPRING")));
+        assertEquals(List.of("SPRING"), schema.sql("SELECT coupon FROM sales WHERE id = 3"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "POSTGRES_PUBLISHED"})
+    void defaultPrivilegesOpenNothingThatTheTargetDenies(Kind kind) throws Exception {
+        use(kind);
+        String reader = "\"Reader of " + schema.name() + "\"";
+        String partner = "partner_" + schema.name();
+        Postgres.sql(databases.plain().adminUrl(), "CREATE ROLE " + reader + "; CREATE ROLE " + partner);
+        schema.sql("ALTER DEFAULT PRIVILEGES IN SCHEMA " + schema.name() + " GRANT ALL ON TABLES TO PUBLIC, " + reader
+                + ", " + partner + "; GRANT ALL ON sales TO " + partner);
+        try (Job<Sale> job = job(APPEND)) {
+            job.prepare(List.of(sale(3, "NL", 3)));
+            assertEquals(
+                    kind == Kind.POSTGRES ? List.of("rondo_commits " + partner) : List.of(),
+                    schema.sql("SELECT DISTINCT relname || ' ' || grantee::regrole FROM pg_class, aclexplode(relacl)"
+                            + " WHERE relname LIKE 'rondo%' AND pg_table_is_visible(oid) AND grantee <> relowner"));
+        }
+    }
+
+    @Test
+    void theStagingFileHasTheModeOfItsDatabase() throws Exception {
+        use(Kind.SQLITE);
+        Files.setPosixFilePermissions(Path.of(schema.name()), PosixFilePermissions.fromString("rw-rw----"));
+        try (Job<Sale> job = job(APPEND)) {
+            job.stage(List.of(sale(3, "NL", 3)));
+            Path staging = Path.of(schema.leftovers().get(0));
+            assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(staging)));
+        }
     }
 
     @Test

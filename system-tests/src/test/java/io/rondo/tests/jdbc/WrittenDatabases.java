@@ -106,10 +106,10 @@ public final class WrittenDatabases implements AutoCloseable {
         return preparing;
     }
 
-    /** Its mode lets values be cut, as in old installations. */
+    /** Its mode lets values be cut, as in old installations, and it has the snapshot isolation of new ones. */
     MariaDb mariaDb() throws IOException {
         if (mariaDb == null) {
-            mariaDb = new MariaDb("--sql-mode=", "--default-time-zone=+05:45");
+            mariaDb = new MariaDb("--sql-mode=", "--default-time-zone=+05:45", "--loose-innodb-snapshot-isolation=ON");
         }
         return mariaDb;
     }
