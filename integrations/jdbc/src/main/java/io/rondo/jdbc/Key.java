@@ -76,7 +76,7 @@ record Key(Relation relation, List<SourceColumn> columns) {
     }
 
     /** The keys of every so many rows. None if they are compared otherwise than sorted, as MariaDB's ENUM is. */
-    private List<List<String>> bounds(Clause sampled, long rows, long wanted) throws SQLException {
+    List<List<String>> bounds(Clause sampled, long rows, long wanted) throws SQLException {
         long step = (rows + wanted - 1) / wanted;
         List<String> names =
                 IntStream.range(0, columns.size()).mapToObj(i -> "rondo_k" + i).toList();
@@ -131,11 +131,21 @@ record Key(Relation relation, List<SourceColumn> columns) {
 
     /** The greatest key without a null; empty if there is none, or it cannot be a bound. */
     Optional<List<String>> greatest() throws SQLException {
+        return greatest(Clause.ALWAYS, 0);
+    }
+
+    /** The same among some rows, after so many have been skipped from the top. */
+    Optional<List<String>> greatest(Clause rows, int skipped) throws SQLException {
         String values = columns.stream().map(SourceColumn::selected).collect(Collectors.joining(", "));
         String order = columns.stream().map(column -> column.sql() + " DESC").collect(Collectors.joining(", "));
-        Clause query = relation.select(Clause.of(values), hasNoNull()).plus(" ORDER BY " + order);
-        try (ResultSet row = relation.limited(query, 1).open(relation.session(), 1)) {
-            return row.next() ? bound(row, 1) : Optional.empty();
+        Clause query = relation.select(Clause.of(values), hasNoNull().and(rows)).plus(" ORDER BY " + order);
+        try (ResultSet row = relation.limited(query, skipped + 1).open(relation.session(), skipped + 1)) {
+            for (int i = 0; i <= skipped; i++) {
+                if (!row.next()) {
+                    return Optional.empty();
+                }
+            }
+            return bound(row, 1);
         }
     }
 

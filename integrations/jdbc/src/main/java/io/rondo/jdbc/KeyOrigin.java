@@ -69,14 +69,14 @@ final class KeyOrigin {
     }
 
     /** The relation must have been queried in the session's transaction. */
-    static Kind of(Relation relation, List<String> key) throws SQLException {
+    static KeyOrigin of(Relation relation) throws SQLException {
         List<String> statements = new ArrayList<>(List.of(relation.sql()));
         addViews(relation.session(), statements);
         Set<String> functions = new HashSet<>();
         if (relation.session().dialect() == Dialect.POSTGRES) {
             functions.addAll(relation.session().texts("SELECT lower(proname) FROM pg_proc WHERE provolatile = 'v'"));
         }
-        return new KeyOrigin(statements, functions).kindOf(String.join(", ", key));
+        return new KeyOrigin(statements, functions);
     }
 
     /** PostgreSQL has locked all views that it has expanded. Elsewhere they are looked up by name. */

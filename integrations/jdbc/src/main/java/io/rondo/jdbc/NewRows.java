@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The rows of a table above a {@link Watermark}. The greatest value is found first, then {@link OpenWriters} end, and
@@ -21,8 +20,10 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
     /** A position holds the hashes of at most so many rows. */
     private static final int MAX_TIES = 1_000;
 
-    /** No later transaction gets a time again that has a fraction of a second. */
+    /** A later transaction hardly gets a time again that has a fraction of a second. If one does, the census tells. */
     private static final Pattern FINE_TIME = Pattern.compile("\\d:\\d\\d:\\d\\d\\.\\d*[1-9]");
+
+    private static final Pattern DATE = Pattern.compile("text:\\d{4}-\\d\\d-\\d\\d");
 
     private static final Clause NEVER = Clause.of("1 = 0");
 
@@ -96,14 +97,50 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
             throw new IllegalPlan("Some rows have no value in " + column + ", so no run would read them. Fill it in, or"
                     + " leave them out with a query.");
         }
-        Optional<List<String>> greatest = key.greatest();
-        if (greatest.isEmpty() && relation.has(Clause.ALWAYS)) {
+        Clause due = DatabaseClock.hasReached(key);
+        Optional<List<String>> greatest = key.greatest(due, 0);
+        if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
         }
+        if (!due.equals(Clause.ALWAYS)) {
+            warnOfFuture(key, greatest.map(value -> key.compared(">", value)).orElse(Clause.ALWAYS), due, last);
+        }
         if (greatest.isPresent()) {
-            OpenWriters.await(all.database(), key, ahead(key, last).and(key.compared("<=", greatest.get())));
+            // An update leaves an id as it is, so no run would read it.
+            List<String> changing = isId(key, greatest.get())
+                    ? List.of()
+                    : Ties.ofRecord(relation, all.type()).identity();
+            OpenWriters.await(all.database(), key, ahead(key, last).and(key.compared("<=", greatest.get())), changing);
         }
         return greatest;
+    }
+
+    private void warnOfFuture(Key key, Clause above, Clause due, Optional<Watermark> last) throws SQLException {
+        Clause future = above.and(Clause.of("NOT (").plus(due).plus(")"));
+        long rows = key.relation().count(future);
+        if (rows == 0) {
+            return;
+        }
+        if (last.isPresent() && key.relation().has(future.and(last.get().at(key)))) {
+            warn("the position " + Clause.textOf(last.get().value()) + " lies beyond the database's clock, so no change"
+                    + " is read until then. Reset the position.");
+        } else {
+            warn("rows whose " + column + " lies beyond the database's clock are not read before that time (" + rows
+                    + " of them, up to "
+                    + key.greatest().map(value -> Clause.textOf(value.get(0))).orElse("?")
+                    + "). Correct the values if they are wrong.");
+        }
+    }
+
+    /** A date or time can be set anew by an update, even if no two rows have the same. */
+    private boolean isId(Key key, List<String> value) throws SQLException {
+        return !key.columns().get(0).isTime()
+                && !DATE.matcher(value.get(0)).lookingAt()
+                && key.relation().isId(column);
+    }
+
+    private void warn(String text) {
+        Connectors.warn(name() + ": " + text);
     }
 
     private static Clause ahead(Key key, Optional<Watermark> last) {
@@ -114,23 +151,27 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
             Key key, Optional<Watermark> stored, List<String> greatest, long length, String snapshot)
             throws SQLException {
         Relation relation = key.relation();
-        Optional<Watermark> last = stored.isPresent() ? Optional.of(pastOnlyRow(key, stored.get())) : stored;
-        long passed = last.isPresent() ? countPassed(key, last.get()) : 0;
-        Clause ahead = ahead(key, last);
-        Clause atLast =
-                last.map(mark -> key.compared("=", List.of(mark.value()))).orElse(NEVER);
         Clause atGreatest = key.compared("=", greatest);
+        boolean alone = hasOneRowOfId(key, atGreatest);
+        Ties watched = Ties.ofRecord(relation, all.type());
+        // Without a primary key, any column may be what tells two rows apart.
+        Ties ties = alone || !relation.primaryKey().isEmpty() ? watched : Ties.ofAllColumns(relation);
+        Census census = stored.isPresent() ? checkPassed(key, stored.get()) : Census.EMPTY;
+        Optional<Watermark> last = stored.isPresent() ? Optional.of(resumed(key, stored.get(), ties)) : stored;
+        Clause ahead = ahead(key, last);
+        Clause atLast = last.map(mark -> mark.at(key)).orElse(NEVER);
         Clause below = ahead.and(key.compared("<", greatest));
         List<Long> seen = last.flatMap(Watermark::seen).orElse(List.of());
         List<Long> seenAtGreatest = relation.has(atLast.and(atGreatest)) ? seen : List.of();
 
-        Ties ties = Ties.of(relation);
-        List<Long> taken = ties.unseen(ahead.and(atGreatest), seenAtGreatest, MAX_TIES + 1);
-        boolean tooMany = seenAtGreatest.size() + taken.size() > MAX_TIES;
-        boolean closed = tooMany && FINE_TIME.matcher(greatest.get(0)).find();
+        List<Long> tied = ties.hashes(ahead.and(atGreatest), MAX_TIES + 1);
+        List<Long> taken = Ties.without(tied, seenAtGreatest);
+        boolean tooMany = tied.size() > MAX_TIES;
+        boolean closed = tooMany ? FINE_TIME.matcher(greatest.get(0)).find() : tied.size() == 1 && isId(key, greatest);
         boolean heldBack = tooMany && !closed;
+        boolean unhashed = tooMany || closed;
         if (heldBack) {
-            Connectors.warn(name() + ": more than " + MAX_TIES + " rows have the greatest " + column + ", "
+            warn("more than " + MAX_TIES + " rows have the greatest " + column + ", "
                     + Clause.textOf(greatest.get(0))
                     + ". They are read once a greater one shows that no more will come.");
         }
@@ -145,22 +186,23 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         }
 
         Clause rows = heldBack ? below : ahead.and(key.compared("<=", greatest));
+        Census passed = census.extend(key, key.compared(closed ? "<=" : "<", greatest), watched);
+        // Only the rows' present versions count as seen, since a row may return to an earlier one.
         Watermark next = new Watermark(
                 greatest.get(0),
-                closed
-                        ? Optional.empty()
-                        : Optional.of(Stream.concat(seenAtGreatest.stream(), heldBack ? Stream.empty() : taken.stream())
-                                .toList()),
-                passed + relation.count(closed ? rows : below));
+                closed ? Optional.empty() : Optional.of(heldBack ? seenAtGreatest : tied),
+                passed.rows(),
+                ties.identity(),
+                Optional.of(passed));
         // The next run takes an id's only row for read, so this one must read it even if its hash has changed.
-        Clause byHash = seenAtGreatest.isEmpty() && hasOneRowOfId(key, atGreatest)
+        Clause byHash = seenAtGreatest.isEmpty() && alone
                 ? atGreatest
                         .plus(" AND 1 < (")
                         .plus(relation.select(Clause.of("COUNT(*)"), atGreatest))
                         .plus(")")
                 : atGreatest;
         RowRange.Edges edges = new RowRange.Edges(
-                ties.identity(), atLast, seen, tooMany ? NEVER : byHash, tooMany ? List.of() : taken);
+                ties.identity(), atLast, seen, unhashed ? NEVER : byHash, unhashed ? List.of() : taken);
         RowRange.Order order = TableSource.order(key, List.of(column), rows);
         // The bounds lie strictly between the two values, so only the first and the last range meet them.
         List<Clause> ranges = key.ranges(between, rowsBetween, all.wantedSplits(rowsBetween, length, snapshot));
@@ -173,11 +215,27 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         return Optional.of(new Increment<>(splits, next.text()));
     }
 
-    /** Without a primary key, an update changes a row's hash. The only row with an id is still the one that was read. */
-    private static Watermark pastOnlyRow(Key key, Watermark last) throws SQLException {
-        boolean same = last.seen().filter(hashes -> hashes.size() == 1).isPresent()
-                && hasOneRowOfId(key, key.compared("=", List.of(last.value())));
-        return same ? new Watermark(last.value(), Optional.empty(), last.passed() + 1) : last;
+    /** The position with the hashes that its rows have in this run's columns. */
+    private Watermark resumed(Key key, Watermark last, Ties ties) throws SQLException {
+        List<Long> seen = last.seen().orElse(List.of());
+        if (seen.isEmpty()) {
+            return last;
+        }
+        Ties stored = Ties.of(key.relation(), last);
+        boolean comparable = stored.canHash();
+        // Without a primary key, the only row with a whole number is taken for the one that was read.
+        if (seen.size() == 1 && hasOneRowOfId(key, last.at(key))) {
+            if (comparable && !stored.unseen(last.at(key), seen, 1).isEmpty()) {
+                warn("the row whose " + column + " is the position " + Clause.textOf(last.value())
+                        + " has changed. No run reads it again.");
+            }
+            return last.withSeen(Optional.empty());
+        } else if (!comparable) {
+            warn("a column has been dropped or renamed, so the rows whose " + column + " is the position "
+                    + Clause.textOf(last.value()) + " are read again.");
+            return last.withSeen(Optional.of(List.of()));
+        }
+        return stored.equals(ties) ? last : last.withSeen(Optional.of(stored.rehashed(last.at(key), seen, ties)));
     }
 
     private static boolean hasOneRowOfId(Key key, Clause value) throws SQLException {
@@ -186,18 +244,31 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
                 && key.relation().count(value) == 1;
     }
 
-    /** Reports rows that have appeared behind the position. Which ones they are is not known. */
-    private long countPassed(Key key, Watermark last) throws SQLException {
-        long passed = key.relation().count(last.behind(key));
-        if (passed > last.passed()) {
-            Connectors.warn(name() + ": rows have appeared whose " + column + " is below the position "
-                    + Clause.textOf(last.value()) + " (at least " + (passed - last.passed())
-                    + "). No run reads them, unless the position is reset.");
+    /** Reports rows that have appeared or changed behind the position, and returns the census as it is now. */
+    private Census checkPassed(Key key, Watermark last) throws SQLException {
+        Relation relation = key.relation();
+        Census now = Census.EMPTY;
+        long strangers;
+        boolean vouched = false;
+        if (last.census().isEmpty()) {
+            strangers = relation.count(last.behind(key)) - last.passed();
+        } else {
+            Census then = last.census().get();
+            now = then.repeat(key, last.behind(key));
+            strangers = now.strangers(then);
+            vouched = then.spans().isEmpty() || !now.newest().isEmpty();
         }
-        if (!key.relation().has(key.compared(">=", List.of(last.value())))) {
-            Connectors.warn(name() + ": no row's " + column + " reaches the position " + Clause.textOf(last.value())
+        if (strangers > 0) {
+            warn("rows have appeared or changed whose " + column + " is "
+                    + (last.seen().isPresent() ? "" : "at or ") + "below the position " + Clause.textOf(last.value())
+                    + " (at least " + strangers + "). No incremental run reads them. Load them with Jdbc.rows, or reset"
+                    + " the position.");
+        }
+        // Values that have begun again may lie where rows are only counted, and be fewer than before.
+        if (!vouched && !relation.has(key.compared(">=", List.of(last.value())))) {
+            warn("no row's " + column + " reaches the position " + Clause.textOf(last.value())
                     + " any more. If the values have begun again, reset the position.");
         }
-        return passed;
+        return now;
     }
 }

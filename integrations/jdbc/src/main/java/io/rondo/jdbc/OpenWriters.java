@@ -3,8 +3,12 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Waits for the transactions that may still commit rows below the greatest value that is visible. Such rows would be
@@ -12,6 +16,7 @@ import java.util.concurrent.Callable;
  */
 final class OpenWriters {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final int CELLS = 1 << 14;
 
     /**
      * Those that have changed one of the tables that this transaction has read, or drawn from one of their sequences.
@@ -42,8 +47,9 @@ final class OpenWriters {
      * found.
      *
      * @param rows those that this run would read
+     * @param changing the columns in which a change counts, beside the key
      */
-    static void await(Database database, Key key, Clause rows) throws Exception {
+    static void await(Database database, Key key, Clause rows, List<String> changing) throws Exception {
         Session session = key.relation().session();
         if (session.dialect() == Dialect.POSTGRES) {
             String[] open = session.texts(WRITERS + (key.columns().get(0).isTime() ? ALL_OTHERS : ""))
@@ -56,17 +62,50 @@ final class OpenWriters {
                                     + " WHERE virtualtransaction = ANY (?)",
                             (Object) open));
         } else if (session.dialect() == Dialect.MARIADB) {
+            Clause digests = digests(key, rows, changing);
             session.rollBack();
+            BitSet unsettled = new BitSet();
+            unsettled.set(0, CELLS);
             await(database, () -> {
-                long uncommitted = count(key, rows, "READ UNCOMMITTED") - count(key, rows, "READ COMMITTED");
-                return uncommitted > 0 ? List.of("uncommitted rows: " + uncommitted) : List.of();
+                unsettled.and(uncommitted(session, digests));
+                return unsettled.isEmpty()
+                        ? List.of()
+                        : List.of("uncommitted rows: at least " + unsettled.cardinality());
             });
         }
     }
 
-    private static long count(Key key, Clause rows, String isolation) throws SQLException {
-        key.relation().session().execute("SET TRANSACTION ISOLATION LEVEL " + isolation); // for the next one only
-        return key.relation().count(rows);
+    /**
+     * The query for a digest of the rows in each cell. On a busy table some row is always uncommitted, but a cell that
+     * has once been found settled has nothing left of the transactions that were open before.
+     */
+    private static Clause digests(Key key, Clause rows, List<String> changing) throws SQLException {
+        Relation relation = key.relation();
+        String cell = checksum(key, relation.primaryKey()) + " % " + CELLS;
+        return relation.select(Clause.of(cell + ", CONCAT(COUNT(*), ' ', SUM(" + checksum(key, changing) + "))"), rows)
+                .plus(" GROUP BY 1");
+    }
+
+    /** Each column has its own, since texts of different collations cannot be joined. */
+    private static String checksum(Key key, List<String> others) throws SQLException {
+        return Stream.concat(key.columns().stream(), key.relation().columns(others).stream())
+                .map(column -> "COALESCE(CRC32(" + column.selected() + "), -1)")
+                .collect(Collectors.joining(", ", "CRC32(CONCAT_WS(' ', ", "))"));
+    }
+
+    /** The cells that have rows which are not committed, or not as they are. */
+    private static BitSet uncommitted(Session session, Clause digests) throws SQLException {
+        Map<Integer, String> dirty = read(session, digests, "READ UNCOMMITTED");
+        Map<Integer, String> committed = read(session, digests, "READ COMMITTED");
+        BitSet cells = new BitSet();
+        dirty.forEach((cell, digest) -> cells.set(cell, !digest.equals(committed.get(cell))));
+        return cells;
+    }
+
+    private static Map<Integer, String> read(Session session, Clause digests, String isolation) throws SQLException {
+        session.execute("SET TRANSACTION ISOLATION LEVEL " + isolation); // for the next one only
+        return digests.query(session, row -> Map.entry(row.getInt(1), row.getString(2))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static void await(Database database, Callable<List<String>> open) throws Exception {

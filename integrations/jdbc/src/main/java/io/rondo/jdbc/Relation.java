@@ -90,6 +90,43 @@ record Relation(Session session, String sql) {
         return columns;
     }
 
+    /** Whether a column names its row: it has a unique index of its own, or is generated beside a primary key. */
+    boolean isId(String column) throws SQLException {
+        if (!isNamed() || session.dialect() == Dialect.OTHER) {
+            return false;
+        }
+        List<String> primary = primaryKey();
+        String name;
+        try (ResultSet none = select(Clause.of(column), Clause.of("1 = 0")).open(session, 0)) {
+            if (!primary.isEmpty() && none.getMetaData().isAutoIncrement(1)) {
+                return true;
+            }
+            name = none.getMetaData().getColumnLabel(1);
+        }
+        return (primary.size() == 1 && primary.get(0).equalsIgnoreCase(quoted(name)))
+                || uniqueNames().stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    private List<String> uniqueNames() throws SQLException {
+        List<String> words = SqlWords.of(sql);
+        return switch (session.dialect()) {
+            case POSTGRES ->
+                session.texts(
+                        "SELECT attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = indkey[0]"
+                                + " WHERE indrelid = to_regclass(?) AND indisunique AND indnkeyatts = 1"
+                                + " AND indpred IS NULL",
+                        sql);
+            case MARIADB ->
+                Clause.of("SHOW COLUMNS FROM " + sql + " WHERE `Key` = 'UNI'").query(session, row -> row.getString(1));
+            case SQLITE ->
+                session.texts(
+                        "SELECT min(c.name) FROM pragma_index_list(?) i, pragma_index_info(i.name) c"
+                                + " WHERE i.[unique] AND NOT i.partial GROUP BY i.name HAVING count(*) = 1",
+                        SqlWords.name(words.get(words.size() - 1)));
+            case OTHER -> List.of();
+        };
+    }
+
     private List<String> primaryKeyNames() throws SQLException {
         List<String> words = SqlWords.of(sql);
         return switch (session.dialect()) {

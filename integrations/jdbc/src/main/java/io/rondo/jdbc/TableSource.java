@@ -105,7 +105,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     /** Whether each task will find the same key for a row. Refuses a key that is made up. */
     static boolean isStable(Relation relation, List<String> key) throws SQLException {
-        KeyOrigin.Kind kind = KeyOrigin.of(relation, key);
+        KeyOrigin.Kind kind = KeyOrigin.of(relation).kindOf(String.join(", ", key));
         if (kind == KeyOrigin.Kind.MADE_UP) {
             throw new IllegalPlan("The key " + String.join(", ", key) + " is made up anew each time the query runs, as"
                     + " random values and row_number() without an order are, so tasks would lose and repeat rows."

@@ -1,39 +1,43 @@
 package io.rondo.tests.jdbc;
 
-import static io.rondo.tests.jdbc.Databases.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.io.Increment;
-import io.rondo.api.io.IncrementalSource;
-import io.rondo.api.io.Split;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.database.Clients;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each run reads the rows that are new. */
 @Tag("process")
+@Isolated("diverts the log")
 class ReadIncrementsTest extends ReadDatabases {
-    /** Runs that each commit their position. */
+    /** Runs that each commit their position. Those that warn must be asked for as such. */
     private static final class Runs {
-        private final IncrementalSource<Long, Row, Split> source;
-        private Optional<String> position = Optional.empty();
+        private final IncrementalRuns<Row> runs;
 
-        @SuppressWarnings("unchecked")
         Runs(Jdbc database, String table) {
-            source = (IncrementalSource<Long, Row, Split>) database.incrementalRows(table, "k", Row.class, "position");
+            runs = new IncrementalRuns<>(database, table, "k", Row.class);
+        }
+
+        Runs from(String position) {
+            runs.position = Optional.of(position);
+            return this;
         }
 
         List<Integer> next() throws Exception {
@@ -41,15 +45,21 @@ class ReadIncrementsTest extends ReadDatabases {
         }
 
         List<Integer> next(Callable<?> beforeTasks) throws Exception {
-            Increment<Split> increment = source.splitsAfter(position, 200_000);
-            beforeTasks.call();
-            List<List<Row>> all = new ArrayList<>();
-            for (Split split : increment.splits()) {
-                all.add(read(source, split));
-            }
-            assertEquals(increment.splits().isEmpty(), sorted(all).isEmpty());
-            position = increment.splits().isEmpty() ? position : Optional.of(increment.position());
-            return sorted(all);
+            List<Row> rows = runs.next(beforeTasks);
+            assertEquals(List.of(), runs.warnings);
+            return sorted(List.of(rows));
+        }
+
+        List<Integer> nextWarning(String part) throws Exception {
+            List<Row> rows = runs.next(() -> null);
+            assertEquals(
+                    List.of(true),
+                    runs.warnings.stream()
+                            .map(text -> text.contains(part))
+                            .distinct()
+                            .toList(),
+                    runs.warnings::toString);
+            return sorted(List.of(rows));
         }
     }
 
@@ -69,8 +79,8 @@ class ReadIncrementsTest extends ReadDatabases {
                 kind,
                 "INSERT INTO days VALUES (4, '2024-01-02'), (5, '2024-01-03');"
                         + " INSERT INTO days SELECT n, '2024-01-04' FROM " + numbers(kind, 1500));
-        assertEquals(List.of(4, 5), runs.next(), "too many equal values are held back");
-        assertEquals(List.of(), runs.next());
+        assertEquals(List.of(4, 5), runs.nextWarning("more than 1000"), "too many equal values are held back");
+        assertEquals(List.of(), runs.nextWarning("more than 1000"));
         sql(kind, "INSERT INTO days VALUES (1501, '2024-01-04'), (1502, '2024-01-05')");
         assertEquals(upTo(1502), runs.next());
         assertEquals(List.of(), runs.next());
@@ -109,6 +119,176 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "INSERT INTO tickets VALUES (4, 4, 0)");
         assertEquals(List.of(4), runs.next(() -> databases.client(kind, "INSERT INTO tickets VALUES (5, 4, 0);")));
         assertEquals(List.of(5), runs.next());
+        sql(kind, "INSERT INTO tickets VALUES (6, 6, 0)");
+        assertEquals(List.of(6), runs.next());
+        sql(kind, "UPDATE tickets SET n = 7 WHERE k = 6");
+        assertEquals(List.of(), runs.nextWarning("has changed"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aColumnThatTheQueryComputesAnewIsNoChange(Kind kind) throws Exception {
+        record Loaded(int n, String loaded) {}
+        String now = kind == Kind.SQLITE ? "strftime('%f', 'now')" : "CURRENT_TIMESTAMP(6)";
+        orders(kind, "int", "VALUES (1, 1, 1), (2, 2, 2)");
+        IncrementalRuns<Loaded> runs = new IncrementalRuns<>(
+                jdbc(kind).retryFor(Duration.ZERO),
+                "(SELECT n, k, " + now + " AS loaded FROM orders) q",
+                "k",
+                Loaded.class);
+        assertEquals(2, runs.next(() -> null).size());
+        sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, 3)");
+        assertEquals(1, runs.next(() -> null).size());
+        assertEquals(List.of(), runs.warnings);
+    }
+
+    private static String timeType(Kind kind) {
+        return kind == Kind.POSTGRES ? "timestamp(6)" : "datetime(6)";
+    }
+
+    /** Makes a table whose rows have the number of their id. */
+    private static Runs orders(Kind kind, String type, String values) throws Exception {
+        sql(
+                kind,
+                "DROP TABLE IF EXISTS orders; CREATE TABLE orders (id int PRIMARY KEY, n int, k " + type
+                        + ", note text); INSERT INTO orders (id, n, k) " + values);
+        return new Runs(jdbc(kind), "orders");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRowThatChangesWithThePositionsTimeIsReadAgain(Kind kind) throws Exception {
+        Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-01')");
+        assertEquals(List.of(1, 2), runs.next());
+        for (int n : List.of(3, 1, 3)) {
+            sql(kind, "UPDATE orders SET n = " + n + " WHERE id = 1");
+            assertEquals(List.of(n), runs.next());
+        }
+        sql(kind, "UPDATE orders SET note = 'not read'; ALTER TABLE orders ADD COLUMN more int");
+        assertEquals(List.of(), runs.next());
+        sql(kind, "UPDATE orders SET n = 4 WHERE id = 2; INSERT INTO orders (id, n, k) VALUES (5, 5, '2024-01-02')");
+        assertEquals(List.of(4, 5), runs.next());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRowWithAnIdIsReadOnceAndItsChangeIsReported(Kind kind) throws Exception {
+        Runs runs = orders(kind, "int UNIQUE", "VALUES (1, 1, 1)");
+        assertEquals(List.of(1), runs.next());
+        sql(kind, "UPDATE orders SET note = 'not read'");
+        assertEquals(List.of(), runs.next());
+        sql(kind, "UPDATE orders SET n = 2");
+        assertEquals(List.of(), runs.nextWarning("appeared or changed"));
+
+        runs = orders(kind, "bigint", "VALUES (1, 1, 1700000000)");
+        assertEquals(List.of(1), runs.next());
+        sql(kind, "UPDATE orders SET n = 2");
+        assertEquals(List.of(2), runs.next(), "a number that is no id may count seconds");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void thePositionStaysBehindTheClock(Kind kind) throws Exception {
+        DateTimeFormatter form = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+        LocalDateTime east = LocalDateTime.now(ZoneOffset.ofHours(14));
+        for (String type : List.of(timeType(kind), "date")) {
+            String now = type.equals("date") ? east.toLocalDate().toString() : form.format(east);
+            Runs runs = orders(kind, type, "VALUES (1, 1, '2205-01-01')");
+            assertEquals(List.of(), runs.nextWarning("beyond the database's clock"));
+            sql(kind, "INSERT INTO orders (id, n, k) VALUES (2, 2, '2024-01-01')");
+            assertEquals(List.of(2), runs.nextWarning("2205-01-01"));
+            sql(kind, "UPDATE orders SET k = '" + now + "'");
+            assertEquals(List.of(1, 2), runs.next());
+        }
+        if (kind != Kind.SQLITE) {
+            String type = kind == Kind.POSTGRES ? "timestamptz(0)" : "timestamp";
+            Runs runs = orders(kind, type, "VALUES (1, 1, now()), (2, 2, now() + INTERVAL '1' HOUR)");
+            assertEquals(List.of(1), runs.nextWarning("beyond the database's clock"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsMayLeaveFromBehindThePositionAndHideNoneThatComeThere(Kind kind) throws Exception {
+        Runs runs = orders(kind, "int", "SELECT n, n, 2 * n FROM " + numbers(kind, 5000));
+        assertEquals(upTo(5000), runs.next());
+        sql(kind, "DELETE FROM orders WHERE id <= 100; UPDATE orders SET k = k + 20000 WHERE id IN (2000, 4999, 5000)");
+        assertEquals(List.of(2000, 4999, 5000), runs.next());
+        int next = 30_000;
+        for (int late : List.of(9001, 3001)) { // among the newest rows, and among those that are counted
+            sql(
+                    kind,
+                    "DELETE FROM orders WHERE id IN (" + late / 30 + ", " + (4000 + late / 10) + "); INSERT INTO orders"
+                            + " (id, n, k) VALUES (-" + late + ", 0, " + late + "), (" + ++next + ", 1, " + next + ")");
+            assertEquals(List.of(1), runs.nextWarning("below the position"));
+            assertEquals(List.of(), runs.next());
+        }
+        sql(kind, "DELETE FROM orders WHERE k > 9500");
+        assertEquals(List.of(), runs.next());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void idsThatBeginAgainAreReportedThoughTheyHavePassedThePosition(Kind kind) throws Exception {
+        for (int rows : List.of(3, 1500)) {
+            Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, rows));
+            assertEquals(upTo(rows), runs.next());
+            orders(kind, "int UNIQUE", "VALUES (1, -1, 1)");
+            assertEquals(List.of(), runs.nextWarning("reset the position"));
+            orders(kind, "int UNIQUE", "SELECT n, -n, n FROM " + numbers(kind, rows + 1));
+            assertEquals(List.of(-rows - 1), runs.nextWarning("below the position"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChangeAmongTooManyRowsWithAFineTimeIsReported(Kind kind) throws Exception {
+        String time = "'2024-01-01 10:00:00.123456'";
+        Runs runs = orders(kind, timeType(kind), "SELECT n, n, " + time + " FROM " + numbers(kind, 1500));
+        assertEquals(upTo(1500), runs.next());
+        sql(kind, "DELETE FROM orders WHERE id <= 3");
+        assertEquals(List.of(), runs.next());
+        sql(kind, "UPDATE orders SET n = 0 WHERE id = 9");
+        assertEquals(List.of(), runs.nextWarning("at or below the position"));
+        sql(kind, "UPDATE orders SET n = id; INSERT INTO orders (id, n, k) VALUES (0, 0, " + time + ")");
+        assertEquals(List.of(), runs.nextWarning("at or below the position"));
+    }
+
+    /** The texts are those that release 0.3.0 has stored for these rows. */
+    @ParameterizedTest
+    @EnumSource
+    void aPositionThatHasHashedOnlyPrimaryKeysGoesOn(Kind kind) throws Exception {
+        String seen = kind == Kind.SQLITE ? "1bb32095d76e7176" : "2dba77735e75b7a2";
+        Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-02')")
+                .from("up to text:2024-01-02; passed=1; seen=" + seen);
+        assertEquals(List.of(), runs.next());
+        sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, '2024-01-02')");
+        assertEquals(List.of(3), runs.next());
+        sql(kind, "UPDATE orders SET n = 4 WHERE id = 2");
+        assertEquals(List.of(4), runs.next());
+
+        runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2205-01-01')")
+                .from("up to text:2205-01-01; passed=1; seen=" + seen);
+        assertEquals(List.of(), runs.nextWarning("the position 2205-01-01 lies beyond"));
+    }
+
+    @Test
+    void inMariaDbThePositionDoesNotPassAnOpenUpdate() throws Exception {
+        Kind kind = Kind.MARIADB;
+        orders(kind, "datetime", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-03')");
+        sql(kind, "DROP TABLE IF EXISTS places; CREATE TABLE places AS SELECT n, k, POINT(1, 2) AS p FROM orders");
+        assertEquals(List.of(1, 2), new Runs(jdbc(kind), "places").next());
+        for (String change : List.of("n = 3", "n = 4, k = '2024-01-02'")) {
+            Runs runs = new Runs(jdbc(kind).retryFor(Duration.ZERO), "orders");
+            try (Connection slow = DriverManager.getConnection(databases.url(kind))) {
+                slow.setAutoCommit(false);
+                Clients.sql(slow, "UPDATE orders SET " + change + " WHERE id = 1");
+                assertSays("still open", assertThrows(IllegalPlan.class, runs::next));
+                Clients.sql(slow, "UPDATE orders SET k = '2024-01-04' WHERE id = 1");
+                assertEquals(2, runs.next().size(), "a row that moves ahead is not waited for");
+                slow.rollback();
+            }
+        }
     }
 
     private static void assertOpenTransactionIsAwaited(Kind kind, String key, String first, String last)
