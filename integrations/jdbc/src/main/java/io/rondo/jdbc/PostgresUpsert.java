@@ -4,6 +4,9 @@ import io.rondo.api.IllegalPlan;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An upsert at READ COMMITTED. A row that the statement's snapshot shows may be deleted, or get another key, while the
@@ -14,6 +17,9 @@ final class PostgresUpsert {
     private static final Set<String> RACE_STATES = Set.of("23505", "40001", "40P01");
 
     private static final int TRIES = 10;
+
+    /** As in {@code Key (id)=(2) already exists}. */
+    private static final Pattern VIOLATED_COLUMNS = Pattern.compile("\\(([^()]+)\\)=\\(");
 
     /** The INSERT cannot return the counts of its WITH queries, since a table with a rule may forbid RETURNING. */
     private static final String COUNTS = "'rondo.upserted'";
@@ -30,7 +36,7 @@ final class PostgresUpsert {
         this.assignments = load.assignments("", true);
     }
 
-    /** Starts anew after a race. A violation that comes twice in the same words is none. */
+    /** Starts anew after a race. A violation of another index that comes twice in the same words is none. */
     Written run() throws SQLException {
         String violation = "";
         for (int tries = 1; ; tries++) {
@@ -44,10 +50,20 @@ final class PostgresUpsert {
                 if (!RACE_STATES.contains(state) || tries == TRIES || violation.equals(e.getMessage())) {
                     throw e;
                 }
-                violation = e instanceof IllegalPlan ? e.getMessage() : "";
+                violation = e instanceof IllegalPlan && !namesKey(e.getMessage()) ? e.getMessage() : "";
                 server.run("ROLLBACK TO upsert; RELEASE upsert");
             }
         }
+    }
+
+    private boolean namesKey(String violation) {
+        Matcher columns = VIOLATED_COLUMNS.matcher(violation);
+        return columns.find()
+                && names(List.of(columns.group(1).split(", "))).equals(names(load.change().key()));
+    }
+
+    private static Set<String> names(List<String> columns) {
+        return columns.stream().map(SqlWords::name).collect(Collectors.toSet());
     }
 
     /** Rows that are all key need no update. The lock waits for a deletion that is under way. */
