@@ -50,10 +50,15 @@ final class Deletion {
     }
 
     private void deleteAlone(String key) throws IOException {
-        server.ask(bucket.withKey(key), "deleted", client -> {
+        Location object = bucket.withKey(key);
+        server.ask(object, "deleted", client -> {
             try {
-                return client.deleteObject(
+                var answer = client.deleteObject(
                         request -> request.bucket(bucket.bucket()).key(key));
+                if (answer.sdkHttpResponse().statusCode() != Answers.NO_CONTENT && new Listing(object).isObject()) {
+                    throw new IOException("an HTTP 200 that has left the object in place");
+                }
+                return answer;
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return null;

@@ -37,7 +37,12 @@ final class Listing {
         }
         return server.askToRead(location, "read", reads -> {
             try {
-                Entry file = file(reads.head(location));
+                Reads.Item head = reads.head(location);
+                if (head.eTag() == null && head.modified() == null) { // as some servers answer for a directory
+                    return Optional.of(
+                            asDirectory().orElseThrow(() -> new IOException("an answer that describes no object")));
+                }
+                Entry file = file(head);
                 // Some tools mark a directory by an empty object of its name.
                 return file.length() > 0 ? Optional.of(file) : asDirectory().or(() -> Optional.of(file));
             } catch (S3Exception e) {
@@ -52,6 +57,10 @@ final class Listing {
                 return directory;
             }
         });
+    }
+
+    boolean isObject() throws IOException {
+        return stat().filter(entry -> !entry.directory()).isPresent();
     }
 
     private Optional<Entry> asDirectory() throws IOException {

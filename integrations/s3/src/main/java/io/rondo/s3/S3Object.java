@@ -36,7 +36,7 @@ final class S3Object {
         return server.askToRead(location, "read", reads -> {
             try (Reads.Body body = reads.get(location, null, null)) {
                 return Optional.of(
-                        new Whole(readAtMost(longest, body), ETags.bare(Answers.present(body.header("ETag")))));
+                        new Whole(readAtMost(longest, body), Answers.eTag(body.header("ETag"))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -144,7 +144,7 @@ final class S3Object {
         server.ask(
                 location,
                 "written",
-                client -> Answers.present(
+                client -> Answers.eTag(
                         client.putObject(request, content.body()).eTag()));
     }
 
@@ -154,14 +154,14 @@ final class S3Object {
 
     boolean putIfMatch(String identity, PartBuffer content) throws IOException {
         // MinIO would create a missing object in spite of the condition.
-        return new Listing(location).stat().filter(entry -> !entry.directory()).isPresent()
+        return new Listing(location).isObject()
                 && putIf(putting(content).ifMatch(ETags.quoted(identity)).build(), content);
     }
 
     private boolean putIf(PutObjectRequest request, PartBuffer content) throws IOException {
         return server.ask(location, "written", client -> {
             try {
-                Answers.present(client.putObject(request, content.body()).eTag());
+                Answers.eTag(client.putObject(request, content.body()).eTag());
                 return true;
             } catch (S3Exception e) {
                 if (e.statusCode() == PRECONDITION_FAILED || (request.ifMatch() != null && Refusals.isMissing(e))) {

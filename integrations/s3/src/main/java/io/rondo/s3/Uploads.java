@@ -49,8 +49,7 @@ final class Uploads {
                 .partNumber(number)
                 .contentMD5(part.md5())
                 .build();
-        return whilePending(client -> ETags.bare(
-                        Answers.present(client.uploadPart(request, part.body()).eTag())))
+        return whilePending(client -> Answers.eTag(client.uploadPart(request, part.body()).eTag()))
                 .orElseThrow(() -> new IOException("the upload of " + location + " was aborted while it was written"));
     }
 
@@ -82,6 +81,7 @@ final class Uploads {
         return Optional.of(List.copyOf(tags.values()));
     }
 
+    /** Returns true only for an ETag, and false if the upload is not pending. */
     boolean complete(String id, List<String> tags) throws IOException {
         List<CompletedPart> parts = new ArrayList<>();
         for (String tag : tags) {
@@ -90,11 +90,19 @@ final class Uploads {
                     .eTag(ETags.quoted(tag))
                     .build());
         }
-        return whilePending(client -> client.completeMultipartUpload(request -> request.bucket(location.bucket())
-                        .key(location.key())
-                        .uploadId(id)
-                        .multipartUpload(upload -> upload.parts(parts))))
-                .isPresent();
+        return whilePending(client -> {
+                    String tag = client.completeMultipartUpload(request -> request.bucket(location.bucket())
+                                    .key(location.key())
+                                    .uploadId(id)
+                                    .multipartUpload(upload -> upload.parts(parts)))
+                            .eTag();
+                    boolean completed = !ETags.bare(tag).isBlank();
+                    if (!completed) {
+                        requireGone(id);
+                    }
+                    return completed;
+                })
+                .orElse(false);
     }
 
     void abort(String id) throws IOException {
@@ -103,13 +111,18 @@ final class Uploads {
                             .key(location.key())
                             .uploadId(id))
                     .sdkHttpResponse();
-            // A success has no body, and the SDK reads none. If it was one after all, the next try finds no upload.
-            if (answer.statusCode() == 200
-                    && !answer.firstMatchingHeader("Content-Length").equals(Optional.of("0"))) {
-                throw new IOException("an error within HTTP 200");
+            if (answer.statusCode() != Answers.NO_CONTENT) {
+                requireGone(id);
             }
             return answer;
         });
+    }
+
+    /** After an answer that proves nothing. Throws so that the request is sent again. */
+    private void requireGone(String id) throws IOException {
+        if (parts(id).isPresent()) {
+            throw new IOException("an HTTP 200 that has left the upload pending");
+        }
     }
 
     /** Empty if the upload is not pending. */

@@ -257,16 +257,14 @@ abstract class BucketStorageContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"503", "200", "lost"})
+    @ValueSource(strings = {"503", "200", "empty", "lost"})
     void eachRequestIsRepeated(String fault) throws IOException {
         Map<String, Integer> seen = new HashMap<>();
-        // The answer to a HEAD has no body for an error.
-        FaultyProxy.Rule everyOther =
-                proxy.on(request -> !(fault.equals("200") && request.method().equals("HEAD"))
-                        && seen.merge(request.operation(), 1, Integer::sum) % 2 == 1);
+        FaultyProxy.Rule everyOther = proxy.on(request -> seen.merge(request.operation(), 1, Integer::sum) % 2 == 1);
         switch (fault) {
             case "503" -> everyOther.slowDown();
             case "200" -> everyOther.errorWithin200();
+            case "empty" -> everyOther.empty200();
             default -> everyOther.loseRequest();
         }
         assertTrue(storage.putIfAbsent(root + "/d/a", ONE));
@@ -279,6 +277,22 @@ abstract class BucketStorageContract {
         assertTrue(storage.complete(kept.upload(), kept.parts()));
         storage.delete(List.of(root + "/d/a"));
         assertEquals(List.of("/d/b"), paths(storage.list(root + "/d")));
+        assertEquals(Optional.empty(), storage.stat(root + "/d/a"));
+    }
+
+    @Test
+    void aServerThatConfirmsWithAnEmpty200IsAskedWhatHappened() throws IOException {
+        for (String operation :
+                List.of("CompleteMultipartUpload", "AbortMultipartUpload", "DeleteObjects", "DeleteObject")) {
+            proxy.on(operation).replaceReply(Reply.empty());
+        }
+        PendingFile kept = upload(root + "/kept", TWO);
+        assertFalse(storage.complete(kept.upload(), kept.parts()));
+        assertArrayEquals(TWO, server.get(bucket, "kept"));
+        storage.abort(upload(root + "/d/aborted", TWO).upload());
+        assertEquals(List.of(), storage.uploadsIn(root + "/d"));
+        storage.delete(List.of(root + "/kept"));
+        assertEquals(List.of(), server.keys(bucket));
     }
 
     @Test

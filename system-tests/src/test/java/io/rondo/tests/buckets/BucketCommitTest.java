@@ -1,5 +1,6 @@
 package io.rondo.tests.buckets;
 
+import io.rondo.testing.s3.Reply;
 import static io.rondo.tests.buckets.BucketJobs.S3;
 import static io.rondo.tests.buckets.BucketJobs.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -141,6 +142,25 @@ class BucketCommitTest {
     private static void assertRefused(String code, Executable action) {
         RondoException refusal = assertThrows(RondoException.class, action);
         assertEquals(code, refusal.code(), refusal.getMessage());
+    }
+
+    @Test
+    void theOldOutputStaysWhileCompletionsAreAnsweredWithNothing() throws Exception {
+        new Commit("old").take(0, 4);
+        Commit commit = new Commit("new").take(0, 2);
+        List<String> before = server.keys(bucket);
+        try (FaultyProxy proxy = new FaultyProxy(server)) {
+            Endpoint.Restore proxied = proxy.useInThisJvm();
+            try (proxied) {
+                proxy.on("CompleteMultipartUpload").empty200();
+                proxy.on("CompleteMultipartUpload").from(5).answer(Reply.error(403, "AccessDenied"));
+                assertRefused("access-denied", () -> commit.take(2, 3));
+            }
+        }
+        assertEquals(before, server.keys(bucket));
+        assertEquals(OLD, read(output));
+        commit.take(2, 4);
+        assertOnly(NEW, "once the server completes");
     }
 
     /** Only requests that change something count: a death after one is a death before the next. */

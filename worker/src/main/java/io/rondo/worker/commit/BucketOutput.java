@@ -96,6 +96,7 @@ public final class BucketOutput implements DirectoryOutput {
         return HiddenNames.beside(destination);
     }
 
+    /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
     @Override
     public void reserve() throws IOException {
         if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
@@ -215,6 +216,7 @@ public final class BucketOutput implements DirectoryOutput {
         return new String(content.bytes(), StandardCharsets.UTF_8);
     }
 
+    /** Evidence: each upload lists the ETags of its parts, the plan has an ETag, and the reservation is read back. */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
         List<PrivateFile> files =
@@ -284,6 +286,10 @@ public final class BucketOutput implements DirectoryOutput {
         return bytes.toByteArray();
     }
 
+    /**
+     * Evidence: each completion gives an ETag, or its object is found with the right length; then {@code _SUCCESS} gives
+     * an ETag, or is read back as this job's. The old files are deleted only after both.
+     */
     @Override
     public void publish(String receipt) throws IOException {
         Optional<Content> stored = bucket.get(hidden + "/" + receipt);
@@ -377,6 +383,7 @@ public final class BucketOutput implements DirectoryOutput {
         return new RondoException(ErrorKind.INTERNAL, "output-damaged", "The output " + destination + " " + how);
     }
 
+    /** Evidence: whole listings say what is left, and the storage confirms each abort and each deleted key. */
     @Override
     public void clean() throws IOException {
         forEach(

@@ -67,6 +67,7 @@ final class BucketHeartbeat implements Hold {
         return Optional.of(heartbeat);
     }
 
+    /** Evidence: the new ETag, or this holder's name read back. */
     private boolean replace(Optional<Content> last) throws IOException {
         byte[] beat = at(clock.millis());
         boolean written =

@@ -106,7 +106,10 @@ final class BucketPlace implements RunPlace {
         return uri.replaceFirst("^s3a:", "s3:");
     }
 
-    /** May also return false to the first writer, if its request was sent twice. */
+    /**
+     * Evidence: the entry's ETag, or the refusal of the condition. The first writer may be refused too, if its request
+     * was sent twice, so the entry that stands has to be read.
+     */
     @Override
     public boolean writeOnce(String name, byte[] content) throws IOException {
         return bucket.putIfAbsent(entry(name), content);

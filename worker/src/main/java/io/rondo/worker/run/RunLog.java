@@ -60,7 +60,10 @@ final class RunLog {
         return record;
     }
 
-    /** Returns the decision that stands, which is the first one; empty if somebody has ended the run already. */
+    /**
+     * Returns the decision that stands, which is the first one; empty if somebody has ended the run already. Evidence:
+     * that of {@link RunPlace#writeOnce}, or else the decision read back with its checksum; and the record after it.
+     */
     Optional<Decision> decide(Decision proposal) throws IOException {
         Wire<Decision> wire = Wire.of(Decision.class);
         Optional<Decision> decision = place.writeOnce(DECISION, framed(wire.encode(proposal)))

@@ -255,6 +255,11 @@ public final class FaultyProxy implements Endpoint, AutoCloseable {
             return answer(Reply.error(200, "InternalError"));
         }
 
+        /** The server gets nothing. */
+        public Rule empty200() {
+            return answer(Reply.empty());
+        }
+
         /** The server acts, and the client gets this reply. */
         public Rule replaceReply(Reply reply) {
             return add(after, exchange -> exchange.reply = reply);
@@ -273,6 +278,11 @@ public final class FaultyProxy implements Endpoint, AutoCloseable {
         /** Announces the reply's whole body, and hangs up after so many bytes of it. */
         public Rule cutBody(int bytes) {
             return add(after, exchange -> exchange.bytesOfBody = bytes);
+        }
+
+        /** Announces the reply's whole body, and hangs up in the middle of it. */
+        public Rule cutBodyInHalf() {
+            return add(after, exchange -> exchange.bytesOfBody = exchange.reply.body().length / 2);
         }
 
         /** Acts like a server that ignores {@code If-Match} and {@code If-None-Match}. */

@@ -36,6 +36,11 @@ public final class Reply {
         return new Reply(status, Map.of("Content-Type", "application/xml", "Content-Length", "" + body.length), body);
     }
 
+    /** A 200 that says nothing, as from a server that fails after it has sent its status. */
+    public static Reply empty() {
+        return new Reply(200, Map.of("Content-Length", "0"), new byte[0]);
+    }
+
     /** The same with a header added or replaced. */
     public Reply with(String name, String value) {
         Map<String, String> changed = Http.copy(headers);

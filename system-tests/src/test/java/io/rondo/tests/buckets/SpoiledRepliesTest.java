@@ -1,0 +1,216 @@
+package io.rondo.tests.buckets;
+
+import org.junit.jupiter.api.io.TempDir;
+import java.util.jar.Manifest;
+import java.util.jar.JarOutputStream;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.testing.s3.FaultyProxy;
+import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Request;
+import io.rondo.tests.commands.Commands;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Spoils each request of {@code bin/submit} in turn, in front of MinIO. One bad reply may not even fail the job: the exit
+ * code is 0, the output is the whole new one, and nothing else is left.
+ *
+ * <p>{@code -Drondo.spoiled=N} sets the number of runs for each kind of commit, which the seed chooses.
+ */
+@Tag("process")
+@Timeout(3600)
+class SpoiledRepliesTest {
+    private static final long SEED = Long.getLong("rondo.seed", 1);
+    private static final int RUNS = Integer.getInteger("rondo.spoiled", 4);
+    private static final Closer CLOSER = new Closer();
+
+    private static ObjectServer server;
+    private static FaultyProxy proxy;
+    private static Path jar;
+
+    /** Each starts from an output with the lines a0 and b0, and reads b1 and c1. */
+    private enum Commit {
+        OVERWRITE("--overwrite", "b1", "c1"),
+        APPEND("--append", "a0", "b0", "b1", "c1"),
+        PARTITIONS("--overwrite-partitions", "a0", "b1", "c1"),
+        POSITION("--append --incremental ROOT/position", "a0", "b0", "b1", "c1");
+
+        private final String options;
+        private final String result;
+
+        Commit(String options, String... result) {
+            this.options = options;
+            this.result = String.join(" ", result);
+        }
+    }
+
+    private enum Fault {
+        EMPTY_200,
+        CUT_BODY,
+        ERROR_WITHIN_200,
+        LOST_REPLY;
+
+        void applyTo(FaultyProxy.Rule rule) {
+            switch (this) {
+                case EMPTY_200 -> rule.empty200();
+                case CUT_BODY -> rule.cutBodyInHalf();
+                case ERROR_WITHIN_200 -> rule.errorWithin200();
+                case LOST_REPLY -> rule.loseReply();
+            }
+        }
+    }
+
+    /** Requests are counted among those of their kind, since some are sent side by side. */
+    private record Spoiled(String kind, int number, Fault fault) {}
+
+    public static final class ByLetter implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0) + "/in"))
+                    .write(Text.values(args.get(0) + "/out"), "letter", line -> line.substring(0, 1));
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        jar = directory.resolve("empty.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        server = CLOSER.add(new ObjectServer(ObjectServer.Kind.MINIO));
+        proxy = CLOSER.add(new FaultyProxy(server));
+        CLOSER.add(proxy.useInThisJvm());
+    }
+
+    @AfterAll
+    static void stop() {
+        CLOSER.close();
+    }
+
+    @Test
+    void anOverwrite() throws Exception {
+        outlastsEachSpoiledReply(Commit.OVERWRITE);
+    }
+
+    @Test
+    void anAppend() throws Exception {
+        outlastsEachSpoiledReply(Commit.APPEND);
+    }
+
+    @Test
+    void aReplacementOfPartitions() throws Exception {
+        outlastsEachSpoiledReply(Commit.PARTITIONS);
+    }
+
+    @Test
+    void anAppendWithAPosition() throws Exception {
+        outlastsEachSpoiledReply(Commit.POSITION);
+    }
+
+    private static void outlastsEachSpoiledReply(Commit commit) throws Exception {
+        String bucket = server.newBucket();
+        server.put(bucket, "in/0", "a0\nb0\n");
+        submit(commit, bucket);
+        if (commit != Commit.POSITION) {
+            server.delete(bucket, "in/0");
+        }
+        server.put(bucket, "in/1", "b1\nc1\n");
+        Map<String, byte[]> before = new HashMap<>();
+        server.keys(bucket).forEach(key -> before.put(key, server.get(bucket, key)));
+
+        proxy.reset();
+        submit(commit, bucket);
+        List<Spoiled> all = eachFaultOf(proxy.requests());
+        String expected = state(commit, bucket);
+        assertTrue(expected.startsWith("read " + commit.result + ", stored " + commit.result + ","), expected);
+
+        Collections.shuffle(all, new Random(SEED));
+        List<Spoiled> chosen = all.subList(0, Math.min(RUNS, all.size()));
+        for (Spoiled spoiled : chosen) {
+            restore(bucket, before);
+            proxy.reset();
+            FaultyProxy.Rule rule =
+                    proxy.on(request -> kind(request).equals(spoiled.kind())).nth(spoiled.number());
+            spoiled.fault().applyTo(rule);
+            try {
+                submit(commit, bucket);
+                assertEquals(1, rule.hits());
+                assertEquals(expected, state(commit, bucket));
+            } catch (AssertionError e) {
+                throw new AssertionError(spoiled + ", with -Drondo.seed=" + SEED + ": " + e.getMessage(), e);
+            }
+        }
+        System.out.println(commit + ": " + chosen.size() + " of " + all.size() + " spoiled replies changed nothing");
+    }
+
+    private static List<Spoiled> eachFaultOf(List<Request> requests) {
+        List<Spoiled> all = new ArrayList<>();
+        Map<String, Integer> seen = new HashMap<>();
+        for (String kind : requests.stream().map(SpoiledRepliesTest::kind).sorted().toList()) {
+            int number = seen.merge(kind, 1, Integer::sum);
+            for (Fault fault : Fault.values()) {
+                all.add(new Spoiled(kind, number, fault));
+            }
+        }
+        return all;
+    }
+
+    /** The operation and its key or prefix, without what differs between runs. */
+    private static String kind(Request request) {
+        return request.operation() + " "
+                + withoutIds(request.key() + request.query().getOrDefault("prefix", ""));
+    }
+
+    private static String withoutIds(String key) {
+        return key.replaceAll("[0-9a-f-]{36,}", "ID");
+    }
+
+    /** Requires the exit code 0, and returns whether there was anything to read. */
+    private static boolean submit(Commit commit, String bucket) throws Exception {
+        String line = "submit --quiet " + commit.options + " " + jar + " " + ByLetter.class.getName() + " ROOT";
+        return !Commands.run(0, line.replace("ROOT", "s3://" + bucket))
+                .path("nothingNew")
+                .asBoolean();
+    }
+
+    /** What Rondo reads, what a reader that only lists finds, and all else that is in the bucket. */
+    private static String state(Commit commit, String bucket) throws Exception {
+        proxy.heal();
+        List<String> keys = server.keys(bucket);
+        List<String> stored = keys.stream()
+                .filter(key -> key.matches("out/.*/part-.*"))
+                .map(key -> server.text(bucket, key))
+                .toList();
+        return "read " + lines(BucketJobs.read("s3://" + bucket + "/out"))
+                + ", stored " + lines(stored)
+                + ", keys " + keys.stream().map(SpoiledRepliesTest::withoutIds).sorted().toList()
+                + ", uploads " + server.pendingUploads(bucket)
+                + (commit == Commit.POSITION && submit(commit, bucket) ? ", and the input is read again" : "");
+    }
+
+    private static String lines(List<String> files) {
+        return String.join(" ", String.join("", files).lines().sorted().toList());
+    }
+
+    private static void restore(String bucket, Map<String, byte[]> objects) {
+        server.keys(bucket).stream().filter(key -> !objects.containsKey(key)).forEach(key -> server.delete(bucket, key));
+        objects.forEach((key, content) -> server.put(bucket, key, content));
+    }
+}
