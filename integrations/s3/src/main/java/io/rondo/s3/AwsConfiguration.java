@@ -1,6 +1,7 @@
 package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ShellWords;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -11,13 +12,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.utils.Lazy;
 
-/** Finds the endpoint and the region as AWS's own command does. The SDK's system properties come first. */
+/** Finds the endpoint, the region and the credentials as AWS's own command does. The SDK's system properties come first. */
 record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> environment, ProfileFile profiles) {
     private static final List<String> PROPERTIES = List.of(
             "aws.endpointUrlS3",
@@ -27,6 +31,17 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
             "aws.configFile",
             "aws.sharedCredentialsFile",
             "aws.accessKeyId");
+
+    /** A profile without any of these has only settings, such as a region. */
+    private static final List<String> CREDENTIALS_OF_PROFILE = List.of(
+            "role_arn",
+            "web_identity_token_file",
+            "sso_account_id",
+            "sso_role_name",
+            "login_session",
+            "credential_process",
+            "aws_access_key_id",
+            "aws_secret_access_key");
 
     /** By the values of {@link #PROPERTIES}, which an application may change between jobs. */
     private static final Map<List<String>, Access> KNOWN = new ConcurrentHashMap<>();
@@ -70,12 +85,66 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
                 ofProfile("region"));
     }
 
-    /** The usual chain begins with the same two, but sets up all its other sources before it asks one. */
-    private AwsCredentialsProvider credentials() {
-        return AwsCredentialsProviderChain.of(
-                SystemPropertyCredentialsProvider.create(),
-                EnvironmentVariableCredentialsProvider.create(),
-                DefaultCredentialsProvider.builder().profileName(profileName()).build());
+    /** The first source that is configured, and no other. The SDK's chain would go on after a failure. */
+    AwsCredentialsProvider credentials() {
+        if (isSet(properties.apply("aws.accessKeyId"))) {
+            return new CredentialSource(
+                    "The system property aws.accessKeyId",
+                    "Set aws.secretAccessKey too.",
+                    SystemPropertyCredentialsProvider::create);
+        }
+        if (isSet(environment.apply("AWS_ACCESS_KEY_ID"), environment.apply("AWS_SECRET_ACCESS_KEY"))) {
+            return new CredentialSource(
+                    "The environment",
+                    "Set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or neither.",
+                    EnvironmentVariableCredentialsProvider::create);
+        }
+        boolean assumesRole = isSet(ofProfile("role_arn"));
+        boolean roleHasSource = isSet(
+                ofProfile("source_profile"), ofProfile("credential_source"), ofProfile("web_identity_token_file"));
+        if (!(assumesRole && roleHasSource)
+                && isSet(
+                        properties.apply("aws.webIdentityTokenFile"),
+                        environment.apply("AWS_WEB_IDENTITY_TOKEN_FILE"))) {
+            return new CredentialSource(
+                    "The web identity",
+                    "Check AWS_WEB_IDENTITY_TOKEN_FILE and AWS_ROLE_ARN.",
+                    WebIdentityTokenFileCredentialsProvider::create);
+        }
+        if (CREDENTIALS_OF_PROFILE.stream().anyMatch(property -> isSet(ofProfile(property)))) {
+            return new CredentialSource(
+                    "The AWS profile " + profileName(),
+                    "Sign in if it needs that, or see why with: aws sts get-caller-identity --profile "
+                            + ShellWords.path(profileName()),
+                    () -> {
+                        if (assumesRole && !roleHasSource) { // the SDK would use the profile's key without the role
+                            throw new IllegalStateException("a role without a source");
+                        }
+                        return ProfileCredentialsProvider.builder()
+                                .profileFile(profiles)
+                                .profileName(profileName())
+                                .build();
+                    });
+        }
+        if (isSet(
+                properties.apply("aws.containerCredentialsPath"),
+                properties.apply("aws.containerCredentialsFullUri"),
+                environment.apply("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"),
+                environment.apply("AWS_CONTAINER_CREDENTIALS_FULL_URI"))) {
+            return new CredentialSource(
+                    "The container's role",
+                    "Check AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or AWS_CONTAINER_CREDENTIALS_FULL_URI.",
+                    ContainerCredentialsProvider::create);
+        }
+        Lazy<AwsCredentialsProvider> machine = new Lazy<>(() -> InstanceProfileCredentialsProvider.builder()
+                .profileFile(profiles)
+                .profileName(profileName())
+                .build());
+        return () -> machine.getValue().resolveCredentials();
+    }
+
+    private static boolean isSet(String... values) {
+        return first(values).isPresent();
     }
 
     private String profileName() {

@@ -35,8 +35,7 @@ final class S3Object {
     Optional<Content> get(int longest) throws IOException {
         return server.askToRead(location, "read", reads -> {
             try (Reads.Body body = reads.get(location, null, null)) {
-                return Optional.of(
-                        new Whole(readAtMost(longest, body), Answers.eTag(body.header("ETag"))));
+                return Optional.of(new Whole(readAtMost(longest, body), Answers.eTag(body.header("ETag"))));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -144,8 +143,7 @@ final class S3Object {
         server.ask(
                 location,
                 "written",
-                client -> Answers.eTag(
-                        client.putObject(request, content.body()).eTag()));
+                client -> Answers.eTag(client.putObject(request, content.body()).eTag()));
     }
 
     boolean putIfAbsent(PartBuffer content) throws IOException {

@@ -55,6 +55,10 @@ record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
         if (get("aws.credentials.provider").orElse("").matches("[\\w.]*\\.Anonymous\\w*")) {
             return Optional.of(new Fixed(AnonymousCredentialsProvider.create().resolveCredentials()));
         }
+        if (get("access.key").isPresent() != get("secret.key").isPresent()) {
+            throw unusable("The bucket " + bucket + " has only one of fs.s3a.access.key and fs.s3a.secret.key. Set both"
+                    + " in Spark's settings, or neither.");
+        }
         return get("access.key").flatMap(id -> get("secret.key").map(secret -> new Fixed(key(id, secret))));
     }
 

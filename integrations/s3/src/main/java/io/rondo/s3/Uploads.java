@@ -49,7 +49,8 @@ final class Uploads {
                 .partNumber(number)
                 .contentMD5(part.md5())
                 .build();
-        return whilePending(client -> Answers.eTag(client.uploadPart(request, part.body()).eTag()))
+        return whilePending(client ->
+                        Answers.eTag(client.uploadPart(request, part.body()).eTag()))
                 .orElseThrow(() -> new IOException("the upload of " + location + " was aborted while it was written"));
     }
 

@@ -45,6 +45,8 @@ class S3aSettingsTest {
     @CsvSource({
         "fs.s3a.endpoint, key:hush@host",
         "fs.s3a.encryption.algorithm, SSE-KMS",
+        "fs.s3a.access.key, hush",
+        "fs.s3a.secret.key, hush",
         "fs.s3a.assumed.role.arn, hush"
     })
     void whatCannotBeFollowedIsRefused(String name, String value) {
