@@ -33,12 +33,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-/**
- * Files of the local file system, scheme {@code file}. An entry's identity is the file key, the size and the
- * modification time.
- */
+/** Files of the local file system, scheme {@code file}. A file's identity is a {@link LocalIdentity}. */
 public final class LocalStorage implements OutputStorage {
     private static final long BLOCK = 64L << 20;
     /** The longest file name in bytes, on all common file systems. */
@@ -69,16 +65,23 @@ public final class LocalStorage implements OutputStorage {
     }
 
     private static Entry entry(Path path) throws IOException {
-        return entry(path, uri(path));
+        BasicFileAttributes attributes = attributes(path);
+        return entry(uri(path), attributes, attributes.isDirectory() ? attributes : ofParent(path));
     }
 
-    private static Entry entry(Path path, String uri) throws IOException {
-        BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+    private static Entry entry(String uri, BasicFileAttributes attributes, BasicFileAttributes parent) {
         String identity = attributes.isDirectory()
                 ? String.valueOf(attributes.fileKey())
-                : attributes.fileKey() + "/" + attributes.size() + "/"
-                        + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS);
+                : LocalIdentity.of(attributes, parent).text();
         return new Entry(uri, attributes.isDirectory(), attributes.size(), identity);
+    }
+
+    private static BasicFileAttributes attributes(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class);
+    }
+
+    private static BasicFileAttributes ofParent(Path file) throws IOException {
+        return attributes(file.toAbsolutePath().getParent());
     }
 
     @Override
@@ -131,11 +134,12 @@ public final class LocalStorage implements OutputStorage {
             throw e.getCause();
         }
         Collections.sort(names);
+        BasicFileAttributes attributes = attributes(directory);
         String parent = uri(directory);
         String prefix = parent.endsWith("/") ? parent : parent + "/";
         try {
             return (names.size() < MANY_FILES ? names.stream() : names.parallelStream())
-                    .map(name -> child(directory, prefix, name))
+                    .map(name -> child(directory, attributes, prefix, name))
                     .filter(Objects::nonNull)
                     .toList();
         } catch (UncheckedIOException e) {
@@ -144,12 +148,13 @@ public final class LocalStorage implements OutputStorage {
     }
 
     /** Null for a broken link, or a file that was just removed. */
-    private static Entry child(Path directory, String prefix, Path name) {
+    private static Entry child(Path directory, BasicFileAttributes parent, String prefix, Path name) {
         Path path = directory.resolve(name);
         String text = name.toString();
         for (int tries = 1; ; tries++) {
             try {
-                return entry(path, needsNoEscape(text) ? prefix + text : uri(path)); // Path.toUri asks the disk again
+                String uri = needsNoEscape(text) ? prefix + text : uri(path); // Path.toUri asks the disk again
+                return entry(uri, attributes(path), parent);
             } catch (NoSuchFileException e) {
                 // A job that adds to the directory renames it away and back, which must not hide its files.
                 if (!Files.isDirectory(directory)) {
@@ -211,18 +216,29 @@ public final class LocalStorage implements OutputStorage {
     public InputFile open(FileSlice slice) throws IOException {
         Path path = path(slice.uri());
         FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
-        if (!slice.identity().isEmpty() && !isSame(entry(path), slice)) {
-            channel.close();
-            throw new IOException("the input " + path + " was changed after the job was submitted");
+        if (slice.identity().isEmpty()) {
+            return new LocalInputFile(channel, channel.size());
         }
-        return new LocalInputFile(channel, slice.identity().isEmpty() ? channel.size() : slice.fileLength());
+        try {
+            requireContent(path, slice);
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
+        }
+        return new LocalInputFile(channel, slice.fileLength());
     }
 
-    /** Whether a file still has the listed content: it is unchanged or has only grown, like a log. */
-    private static boolean isSame(Entry now, FileSlice listed) {
-        String file = listed.identity().substring(0, listed.identity().indexOf('/') + 1);
-        return now.identity().equals(listed.identity())
-                || now.length() > listed.fileLength() && now.identity().startsWith(file);
+    private static void requireContent(Path path, FileSlice slice) throws IOException {
+        LocalIdentity listed = LocalIdentity.parse(slice.identity())
+                .orElseThrow(() -> new IOException(path + " was no file when it was listed"));
+        LocalIdentity found = LocalIdentity.of(attributes(path), ofParent(path));
+        if (!found.hasContentOf(listed, () -> Mount.hasOwnInodes(path))) {
+            throw new IOException("the input " + path + " was changed after the job was submitted"
+                    + (found.isOnAnotherHostThan(listed)
+                            ? ", or this host has another file there. Copies must have the same length and time, as"
+                                    + " after rsync -a"
+                            : ""));
+        }
     }
 
     private record LocalInputFile(FileChannel channel, long length) implements InputFile {
@@ -351,6 +367,20 @@ public final class LocalStorage implements OutputStorage {
             return false;
         } finally {
             Files.deleteIfExists(probe);
+        }
+    }
+
+    @Override
+    public boolean mayBeOwn(String uri) throws IOException {
+        Path path = path(uri).toAbsolutePath();
+        try {
+            return isOwn(uri)
+                    || (!Files.isSymbolicLink(path)
+                            && !Mount.isLocal(path.getParent())
+                            && Optional.of(Files.getOwner(path, LinkOption.NOFOLLOW_LINKS))
+                                    .equals(OwnerProbe.in(path.getParent())));
+        } catch (NoSuchFileException e) {
+            return false;
         }
     }
 

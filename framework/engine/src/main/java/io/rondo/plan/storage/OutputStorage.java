@@ -59,6 +59,14 @@ public interface OutputStorage extends Storage {
     /** Whether the entry exists, is no link, and belongs to the user of this process. */
     boolean isOwn(String uri) throws IOException;
 
+    /**
+     * Like {@link #isOwn}, but also true for the owner that the file system gives to this user's files in the user's
+     * stead. It may give that owner to the files of other users too.
+     */
+    default boolean mayBeOwn(String uri) throws IOException {
+        return isOwn(uri);
+    }
+
     /** Closes a directory to all but its owner, if the file system has permissions. */
     void makePrivate(String uri) throws IOException;
 }

@@ -2,6 +2,7 @@ package io.rondo.plan.storage;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -48,4 +49,20 @@ public interface Storage {
      * time of the listing is read.
      */
     InputFile open(FileSlice slice) throws IOException;
+
+    /** The first bytes of a file: as many as it has, up to the limit. */
+    default byte[] readStart(Entry entry, int limit) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(limit, entry.length())];
+        try (InputFile file =
+                open(new FileSlice(entry.uri(), entry.identity(), 0, entry.length(), entry.length(), List.of()))) {
+            for (int at = 0; at < bytes.length; ) {
+                int read = file.read(at, bytes, at, bytes.length - at);
+                if (read < 0) {
+                    throw new EOFException(entry.uri() + " ends early");
+                }
+                at += read;
+            }
+        }
+        return bytes;
+    }
 }
