@@ -1,12 +1,12 @@
 package io.rondo.worker.commit;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.model.Kept;
+import io.rondo.engine.planner.ListedFiles;
+import io.rondo.engine.planner.ListedFiles.Listed;
 import io.rondo.engine.planner.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -51,7 +51,21 @@ import java.util.stream.Stream;
  * <p>Like an output that is overwritten, one that is added to is renamed away first, so readers find it as it was, not at
  * all, or complete. Nothing is copied or linked, and nothing that others have put into it can be missed.
  *
- * <p>Every step can be repeated after a crash at any point.
+ * <p>Every step can be repeated after a crash at any point, since the state follows from the directories that are there:
+ *
+ * <pre>
+ * directories present            state                    next step
+ * none, or claim                 free                     reserve
+ * reserved, attempts             tasks write              prepare; after an abort, clean
+ * ready, without _SUCCESS        partly prepared          prepare; after an abort, clean
+ * ready, with _SUCCESS           prepared                 publish after COMMIT; else prepare again, or clean
+ * ready, old                     old output set aside     publish: rename ready to NAME
+ * ready, adding/out              being added to           publish: move the rest of ready in
+ * adding/out, no ready           added to                 publish: rename out to NAME
+ * attempts, no ready or out      published, if committed  clean
+ * old/out                        set aside too late       clean: rename out to NAME
+ * reserved or claim alone        nearly cleaned           clean
+ * </pre>
  */
 public final class ForeignOutput implements DirectoryOutput {
     /** The parent of a destination in the root directory: a scheme and perhaps a host. */
@@ -148,6 +162,7 @@ public final class ForeignOutput implements DirectoryOutput {
         return hidden + "/ready";
     }
 
+    /** Evidence: this job's name, read back from the reservation. */
     @Override
     public void reserve() throws IOException {
         makeParent();
@@ -276,7 +291,10 @@ public final class ForeignOutput implements DirectoryOutput {
         String aside = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
         try {
             if (storage.stat(aside).isEmpty()) {
-                return "";
+                aside = sibling + HiddenNames.OLD + job.submission();
+                if (storage.stat(aside).isEmpty() || storage.stat(destination).isPresent()) {
+                    return "";
+                }
             }
         } catch (IOException e) {
             return ""; // who cannot look there cannot remove it
@@ -317,15 +335,7 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /** The first bytes of a small file. */
     private String readStart(Entry entry) throws IOException {
-        byte[] bytes = new byte[(int) Math.min(START, entry.length())];
-        try (InputFile file = storage.open(slice(entry))) {
-            int read = file.read(0, bytes, 0, bytes.length);
-            return new String(bytes, 0, Math.max(0, read), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static FileSlice slice(Entry entry) {
-        return new FileSlice(entry.uri(), entry.identity(), 0, entry.length(), entry.length(), List.of());
+        return new String(storage.readStart(entry, START), StandardCharsets.UTF_8);
     }
 
     private void write(String uri, byte[] bytes) throws IOException {
@@ -334,7 +344,10 @@ public final class ForeignOutput implements DirectoryOutput {
         }
     }
 
-    /** Moves exactly these files into one directory, adds _SUCCESS, and checks the listing. Needs no receipt. */
+    /**
+     * Moves exactly these files into one directory, and adds _SUCCESS. Needs no receipt. Evidence: the number of files
+     * there, and the length of each.
+     */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
         if (published()
@@ -478,6 +491,9 @@ public final class ForeignOutput implements DirectoryOutput {
     /**
      * Publishes the output with one rename. The prepared directory is there until then, so if it is gone, an earlier
      * run has renamed it, and the output may have been moved or deleted since.
+     *
+     * <p>Evidence: before the old output is touched, the prepared one has all that its _SUCCESS lists; afterwards, that
+     * _SUCCESS is read back from the destination. The old files are only set aside, and deleted by {@link #clean}.
      */
     public void publish() throws IOException {
         if (kept.any() && add()) {
@@ -489,6 +505,7 @@ public final class ForeignOutput implements DirectoryOutput {
             }
             throw new NoSuchFileException(ready()); // a late run must not move what is at the destination now
         }
+        requireWhole();
         Optional<Entry> present = overwrite ? storage.stat(destination) : Optional.empty();
         if (present.isPresent() && storage.stat(old).isEmpty()) {
             if (!mayOverwrite(present.get())
@@ -503,10 +520,49 @@ public final class ForeignOutput implements DirectoryOutput {
         } catch (FileAlreadyExistsException e) {
             throw inTheWay(e);
         }
+        requireInPlace();
         FaultPoint.OUTPUT_PUBLISHED.reached();
     }
 
-    /** Returns false if this was done before, or if there is no directory to add to. */
+    /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */
+    private void requireWhole() throws IOException {
+        Entry success = prepared(SuccessFile.NAME).orElseThrow(() -> damaged("has lost its " + SuccessFile.NAME));
+        if (!SuccessFile.isOf(owner.submission(), readStart(success))) {
+            throw damaged("has lost its " + SuccessFile.NAME);
+        }
+        Map<String, Listed> listed = ListedFiles.withChecksums(storage.readStart(success, Integer.MAX_VALUE))
+                .orElseThrow(() -> damaged("has a " + SuccessFile.NAME + " that cannot be read"));
+        for (Map.Entry<String, Listed> file : listed.entrySet()) {
+            if (!prepared(file.getKey())
+                    .map(Entry::length)
+                    .equals(Optional.of(file.getValue().length()))) {
+                throw damaged("has lost all or part of " + file.getKey());
+            }
+        }
+    }
+
+    /** Looks where the file is moved from before where it is moved to, since a late call may be moving it. */
+    private Optional<Entry> prepared(String path) throws IOException {
+        Optional<Entry> file = storage.stat(storage.resolve(ready(), path));
+        if (file.isEmpty() && kept.any()) {
+            file = storage.stat(storage.resolve(adding + HiddenNames.SET_ASIDE, path));
+        }
+        if (file.isEmpty() && published()) {
+            throw new NoSuchFileException(ready()); // another call has just published it
+        }
+        return file;
+    }
+
+    private void requireInPlace() throws IOException {
+        if (!containsOurs()) {
+            throw new IOException("the job's " + SuccessFile.NAME + " is not in " + destination + " after its rename");
+        }
+    }
+
+    /**
+     * Returns false if this was done before, or if there is no directory to add to. Evidence: no prepared file is left
+     * over, and the destination is there again.
+     */
     private boolean add() throws IOException {
         String opened = adding + HiddenNames.SET_ASIDE;
         try {
@@ -514,13 +570,19 @@ public final class ForeignOutput implements DirectoryOutput {
                 if (storage.stat(ready()).isEmpty() || !requireCanAdd()) {
                     return false;
                 }
+                requireWhole();
                 storage.move(destination, opened);
+            } else {
+                requireWhole();
             }
             FaultPoint.OUTPUT_PUBLISHING.reached();
             if (storage.stat(ready()).isPresent()) {
                 // An earlier release has prepared no bin.
                 merge(opened).run(storage.stat(adding + BIN).isPresent() ? adding + BIN : adding);
-                storage.move(ready(), adding + "/" + UUID.randomUUID()); // only empty directories are left in it
+                if (countFiles(ready()) > 0) {
+                    throw new IOException("files are left in " + ready() + " after their renames");
+                }
+                storage.move(ready(), adding + "/" + UUID.randomUUID());
             }
         } catch (RondoException e) {
             throw e.kind() == ErrorKind.USER ? obstructed(e.getMessage(), e) : e;
@@ -541,6 +603,9 @@ public final class ForeignOutput implements DirectoryOutput {
                     "All its files, old and new, lie in " + opened + ", but something has taken its place at "
                             + destination + ". Move that away.",
                     e);
+        }
+        if (storage.stat(destination).isEmpty()) {
+            throw new IOException(destination + " is not there after its rename from " + opened);
         }
     }
 
@@ -563,6 +628,7 @@ public final class ForeignOutput implements DirectoryOutput {
                 cause);
     }
 
+    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
         if (kept.any()) {

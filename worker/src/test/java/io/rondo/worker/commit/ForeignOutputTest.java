@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
+import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.model.Kept;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -14,22 +17,28 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commit on foreign stores: each step is repeated, and interrupted by a crash at each of its changes. */
@@ -97,6 +106,115 @@ class ForeignOutputTest {
         assertTrue(success.contains("\"job\": \"j1-1\"") && success.contains("\"count\": 2"), success);
         assertTrue(success.strip().endsWith("}"), success);
         return true;
+    }
+
+    /** Prepares a job that replaces or adds to a published output. */
+    private ForeignOutput preparedOverAnOutput(OutputStorage on, Kept kept) throws IOException {
+        ForeignOutput first = output(storage, "first", false);
+        first.reserve();
+        first.prepare(write(first), COUNTERS);
+        first.publish();
+        first.clean();
+        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), !kept.any(), kept);
+        ForeignOutput second = new ForeignOutput(on, target, new ForeignOutput.Owner(SUBMISSION, JOB));
+        second.reserve();
+        second.prepare(write(second), COUNTERS);
+        return second;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, part-r-00001", "NONE, _SUCCESS", "OTHER_PARTITIONS, part-r-00001"})
+    void theOldOutputStaysIfThePreparedOneHasLostAFile(Kept kept, String lost) throws IOException {
+        ForeignOutput second = preparedOverAnOutput(storage, kept);
+        Files.delete(LocalStorage.path(second.ready()).resolve(lost));
+        assertEquals(
+                "output-damaged",
+                assertThrows(RondoException.class, second::publish).code());
+        assertTrue(whole());
+        assertTrue(Files.readString(destination.resolve("_SUCCESS")).contains("first"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE,             old-8d1f,        part-r-00001",
+        "OTHER_PARTITIONS, adding-8d1f/out, part-r-00001",
+        "OTHER_PARTITIONS, adding-8d1f/out, _SUCCESS",
+        "OTHER_PARTITIONS, adding-8d1f/out, ''"
+    })
+    void anOutputThatIsSetAsideStaysIfThePreparedOneHasLostAFile(Kept kept, String aside, String lost)
+            throws IOException {
+        ForeignOutput second = preparedOverAnOutput(storage, kept);
+        Path old = LocalStorage.path(second.hiddenPrefix() + aside);
+        Files.move(destination, old);
+        Files.writeString(old.resolve("part-r-00001"), "the old content");
+        Disk.deleteTree(LocalStorage.path(second.ready()).resolve(lost));
+        assertEquals(
+                "output-damaged",
+                assertThrows(RondoException.class, second::publish).code());
+        assertEquals(List.of("_SUCCESS", "part-r-00000", "part-r-00001"), names(old));
+        String warning = second.warningBeforeRemoval(new ForeignOutput.Owner(SUBMISSION, JOB));
+        assertTrue(warning.contains("move " + old + " back to " + destination), warning);
+    }
+
+    @Test
+    void shortReadsDoNotMakeAJobAStrangerToItsOwnFiles() throws IOException {
+        ForeignOutput output = output(withReadsOfOneByte(), SUBMISSION, false);
+        output.reserve();
+        assertEquals(Optional.of(new ForeignOutput.Owner(SUBMISSION, JOB)), output.holder());
+        output.prepare(write(output), COUNTERS);
+        output.publish();
+        output.clean();
+        output.publish(); // only _SUCCESS tells that it is done
+        assertTrue(whole());
+        assertEquals(List.of("out ä"), names(parent));
+    }
+
+    private OutputStorage withReadsOfOneByte() {
+        return (OutputStorage) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OutputStorage.class}, (proxy, method, arguments) -> {
+                    Object result = method.isDefault()
+                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                            : method.invoke(storage, arguments);
+                    return result instanceof InputFile file ? new OneByteAtATime(file) : result;
+                });
+    }
+
+    private record OneByteAtATime(InputFile file) implements InputFile {
+        @Override
+        public long length() {
+            return file.length();
+        }
+
+        @Override
+        public int read(long position, byte[] target, int offset, int count) throws IOException {
+            return file.read(position, target, offset, Math.min(count, 1));
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "OTHER_PARTITIONS"})
+    void aRenameWithoutEffectIsNoPublication(Kept kept) throws IOException {
+        AtomicBoolean ignoring = new AtomicBoolean();
+        OutputStorage idle = (OutputStorage) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {OutputStorage.class},
+                (proxy, method, arguments) -> ignoring.get()
+                                && method.getName().startsWith("move")
+                                && arguments[0].toString().contains("/ready")
+                        ? null
+                        : method.invoke(storage, arguments));
+        ForeignOutput second = preparedOverAnOutput(idle, kept);
+        ignoring.set(true);
+        assertThrows(IOException.class, second::publish);
+        ignoring.set(false);
+        second.publish();
+        assertTrue(whole());
+        assertTrue(Files.readString(destination.resolve("_SUCCESS")).contains(SUBMISSION));
     }
 
     @Test
