@@ -1,7 +1,5 @@
 package io.rondo.worker.run;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.storage.LocalStorage;
@@ -9,7 +7,6 @@ import io.rondo.plan.storage.OutputStorage;
 import io.rondo.plan.storage.Storage.Entry;
 import io.rondo.worker.commit.DirectoryOutput;
 import io.rondo.worker.commit.ForeignOutput;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -21,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * A run's place on a file system. An entry is a directory with one
@@ -29,11 +27,15 @@ import java.util.UUID;
 final class DirectoryPlace implements RunPlace {
     private static final String CONTENT = "/content";
     private static final int MAX_TRIES = 5;
+    /** One name that leads neither up nor down, also when it is decoded as part of a URI. */
+    private static final Pattern NAME_OF_SIBLING = Pattern.compile("(?i)(?!.*%2f)(?!(\\.|%2e){1,2}/?$)[^/]+/?");
 
     private final OutputStorage storage;
     private final String uri;
     private final Clock clock;
     private Optional<? extends Hold> hold = Optional.empty();
+    /** Whether it was taken for this user's only because the file system gives this user's files another owner. */
+    private boolean squashed;
 
     DirectoryPlace(OutputStorage storage, String uri, Clock clock) {
         this.storage = storage;
@@ -75,7 +77,7 @@ final class DirectoryPlace implements RunPlace {
 
     private Optional<? extends Hold> lock() throws IOException {
         try {
-            return LockedFile.take(LocalStorage.path(uri));
+            return LockedFile.take(LocalStorage.path(uri), clock);
         } catch (LockedFile.Unsupported e) {
             return Optional.of(Heartbeat.begin(storage, uri, clock));
         }
@@ -120,7 +122,28 @@ final class DirectoryPlace implements RunPlace {
 
     @Override
     public boolean isOwn() throws IOException {
+        if (isPrivate()) {
+            return true;
+        }
+        boolean mayBeOwn = storage.mayBeOwn(uri);
+        squashed |= mayBeOwn;
+        return mayBeOwn;
+    }
+
+    @Override
+    public boolean isPrivate() throws IOException {
         return storage.isOwn(uri);
+    }
+
+    /** Where all users have one owner, any of them may have written the record, and may also change what is beside it. */
+    @Override
+    public boolean vouchesFor(String output) {
+        String directory = uri.substring(0, uri.lastIndexOf('/') + 1);
+        return !squashed
+                || (output.startsWith(directory)
+                        && NAME_OF_SIBLING
+                                .matcher(output.substring(directory.length()))
+                                .matches());
     }
 
     @Override
@@ -163,6 +186,7 @@ final class DirectoryPlace implements RunPlace {
                                 .equals(storage.stat(uri).map(Entry::identity)));
     }
 
+    /** Evidence: the entry is found under its name. A rename that NFS has repeated fails, and has had its effect. */
     @Override
     public boolean writeOnce(String name, byte[] content) throws IOException {
         String draft = uri + "/" + name + "-" + UUID.randomUUID();
@@ -176,33 +200,23 @@ final class DirectoryPlace implements RunPlace {
         }
         try {
             storage.move(draft, uri + "/" + name);
-            return true;
         } catch (IOException e) {
             if (!has(name)) {
                 throw e;
             }
             return false;
         }
+        // A place that a recovery has removed meanwhile is told by its missing record.
+        if (!has(name) && storage.stat(draft).isPresent()) {
+            throw new IOException(uri + "/" + name + " is not there after its rename");
+        }
+        return true;
     }
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
         Optional<Entry> entry = storage.stat(uri + "/" + name + CONTENT);
-        if (entry.isEmpty()) {
-            return Optional.empty();
-        }
-        byte[] bytes = new byte[Math.toIntExact(entry.get().length())];
-        try (InputFile file =
-                storage.open(new FileSlice(entry.get().uri(), "", 0, bytes.length, bytes.length, List.of()))) {
-            for (int at = 0; at < bytes.length; ) {
-                int read = file.read(at, bytes, at, bytes.length - at);
-                if (read < 0) {
-                    throw new EOFException(entry.get().uri());
-                }
-                at += read;
-            }
-        }
-        return Optional.of(bytes);
+        return entry.isEmpty() ? Optional.empty() : Optional.of(storage.readStart(entry.get(), Integer.MAX_VALUE));
     }
 
     @Override
@@ -219,7 +233,11 @@ final class DirectoryPlace implements RunPlace {
     public void remove(String first) throws IOException {
         storage.deleteTree(uri + "/" + first);
         try {
-            storage.deleteTree(uri);
+            if (hold.isPresent() && hold.get() instanceof LockedFile lock) {
+                lock.removeDirectory();
+            } else {
+                storage.deleteTree(uri);
+            }
         } catch (DirectoryNotEmptyException e) {
             // Somebody has made the lock anew, and removes the rest.
         }

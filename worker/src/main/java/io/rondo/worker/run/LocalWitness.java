@@ -1,6 +1,7 @@
 package io.rondo.worker.run;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.base.time.Clock;
 import io.rondo.engine.storage.LocalStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ final class LocalWitness implements Hold {
     static LocalWitness of(String holder) {
         Optional<LockedFile> lock = Optional.empty();
         try {
-            lock = LockedFile.take(Files.createDirectory(directory(holder)));
+            lock = LockedFile.take(Files.createDirectory(directory(holder)), Clock.SYSTEM);
         } catch (IOException e) {
             LOG.debug("{} cannot be locked: {}", directory(holder), e.toString());
         }
@@ -46,7 +47,7 @@ final class LocalWitness implements Hold {
                     || !new LocalStorage().isOwn(directory.toUri().toString())) {
                 return false;
             }
-            Optional<LockedFile> free = LockedFile.take(directory);
+            Optional<LockedFile> free = LockedFile.take(directory, Clock.SYSTEM);
             free.ifPresent(LockedFile::close);
             return free.isPresent();
         } catch (IOException e) {
@@ -67,7 +68,13 @@ final class LocalWitness implements Hold {
     }
 
     void remove() {
-        forget(holder);
+        try {
+            if (lock.isPresent()) {
+                lock.get().removeDirectory();
+            }
+        } catch (IOException e) {
+            LOG.debug("{} cannot be removed: {}", directory(holder), e.toString());
+        }
         close();
     }
 

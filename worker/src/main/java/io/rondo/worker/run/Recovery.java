@@ -208,11 +208,12 @@ public final class Recovery {
         return run.outputs().stream()
                 .filter(RunRecord::isDirectory)
                 .map(OutputTarget::uri)
-                .filter(uri -> !place.vouchesFor(uri) && !asked.contains(uri) && !asked.contains(place.uri()))
+                .filter(uri -> !asked.contains(uri) && !asked.contains(place.uri()) && !place.vouchesFor(uri))
                 .findFirst()
-                .map(uri -> "The run " + place.uri() + " also writes " + readable(uri) + ", outside its bucket. If it"
-                        + " is alive, wait for its end. If it is dead and you trust it, run bin/rondo recover "
-                        + ShellWords.path(place.uri()) + " on a machine that has that output");
+                .map(uri -> "The run " + readable(place.uri()) + " also writes " + readable(uri) + ", outside its "
+                        + (place instanceof BucketPlace ? "bucket" : "directory, where users cannot be told apart")
+                        + ". If it is alive, wait for its end. If it is dead and you trust it, run bin/rondo recover "
+                        + ShellWords.path(readable(place.uri())) + " on a machine that has that output");
     }
 
     private void refuseForeign() {
@@ -286,7 +287,7 @@ public final class Recovery {
             log.remove();
             return Optional.empty();
         }
-        boolean own = place.isOwn();
+        boolean own = place.isPrivate();
         Recovered recovered = conclude(run, log, decision.get(), number, of -> programs.of(of, own));
         if (decision.get().commit() && !log.isReported()) {
             unreported.put(place, recovered);
@@ -363,8 +364,7 @@ public final class Recovery {
         StringBuilder all = new StringBuilder();
         recordOfLiving(new RunLog(place))
                 .ifPresent(run -> run.outputs().stream()
-                        .filter(output ->
-                                RunRecord.isDirectory(output) && output.kept().any())
+                        .filter(RunRecord::isDirectory)
                         .forEach(output -> all.append(warning(output.uri(), run.owner()))));
         return all.toString();
     }

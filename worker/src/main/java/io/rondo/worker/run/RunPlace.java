@@ -32,6 +32,11 @@ interface RunPlace extends AutoCloseable {
     /** Whether this user may follow its record without being asked. */
     boolean isOwn() throws IOException;
 
+    /** Whether no other user can have written its record, so that the code which that names may be run. */
+    default boolean isPrivate() throws IOException {
+        return isOwn();
+    }
+
     /** Whether all who can write a record here may be trusted with that output. */
     default boolean vouchesFor(String output) {
         return true;

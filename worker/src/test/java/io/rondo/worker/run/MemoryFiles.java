@@ -14,13 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One process's view of a file system without locks, whose scheme is {@code mem}.
+ * One process's view of a file system without locks, whose scheme is {@code mem}. Its reads are short.
  *
  * @param entries shared by all processes; a directory has no bytes
  * @param foreign the entries of other users
+ * @param squashed the entries that have the owner whom the file system gives to all users
  * @param changing called before each change, and throws once the process is dead
  */
-record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Set<String> foreign, Runnable changing)
+record MemoryFiles(
+        NavigableMap<String, Optional<byte[]>> entries, Set<String> foreign, Set<String> squashed, Runnable changing)
         implements OutputStorage {
     @Override
     public String scheme() {
@@ -64,7 +66,7 @@ record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Set<String> f
 
             @Override
             public int read(long position, byte[] target, int offset, int count) {
-                int length = Math.min(count, bytes.length - (int) position);
+                int length = Math.min(Math.min(count, 7), bytes.length - (int) position);
                 System.arraycopy(bytes, (int) position, target, offset, length);
                 return length;
             }
@@ -142,7 +144,12 @@ record MemoryFiles(NavigableMap<String, Optional<byte[]>> entries, Set<String> f
 
     @Override
     public boolean isOwn(String uri) {
-        return entries.containsKey(uri) && !foreign.contains(uri);
+        return entries.containsKey(uri) && !foreign.contains(uri) && !squashed.contains(uri);
+    }
+
+    @Override
+    public boolean mayBeOwn(String uri) {
+        return isOwn(uri) || squashed.contains(uri);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.SaveMode;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.storage.LocalStorage;
@@ -374,7 +375,7 @@ class RecoveryTest {
                 .contains("is not there"));
 
         new ForeignOutput(
-                        new MemoryFiles(world.files, Set.of(), () -> {}),
+                        new MemoryFiles(world.files, Set.of(), Set.of(), () -> {}),
                         new OutputTarget("", "mem:/z/old", false),
                         new ForeignOutput.Owner("earlier-release", "j1-1"))
                 .reserve();
@@ -420,6 +421,43 @@ class RecoveryTest {
     }
 
     @Test
+    void aRunWithASquashedOwnerIsRecoveredByTheSameCommand() throws IOException {
+        dieAfterDecision(ALL);
+        world.squashed.add(place());
+        world.process().run(ALL, false);
+        assertOnce(world, ALL, "squashed");
+    }
+
+    @Test
+    void aRunWithASquashedOwnerIsFollowedOnlyWithinItsDirectory() throws IOException {
+        dieAfterDecision("mem:/x/a,mem:/y/b");
+        world.squashed.add(place());
+        String said = refusal("output-reserved", () -> world.process().recover("mem:/x/a"));
+        assertTrue(said.contains("also writes mem:/y/b") && said.contains("rondo recover " + place()), said);
+        world.process().recover(place());
+        assertEquals(List.of(), world.hidden());
+
+        dieAfterDecision("mem:/x/c,mem:/x/d");
+        world.squashed.add(place());
+        world.process().recover("mem:/x/c");
+        assertEquals(List.of(), world.hidden());
+    }
+
+    @Test
+    void aRunWithASquashedOwnerDoesNotChooseTheCodeThatIsRun() throws IOException {
+        dieAfterDecision("mem:/x/a,ledger");
+        world.squashed.add(place());
+        MemoryFiles files = new MemoryFiles(world.files, Set.of(), world.squashed, () -> {});
+        Recovery recovery = new Recovery(new RunSites(uri -> files, Settings.of(Map.of()), world), recovered -> {});
+        String said = refusal(
+                "recovery-failed",
+                () -> recovery.at("mem:/x/a", (run, own) -> {
+                    throw RondoException.user("jar-missing", own ? "trusted" : "doubted");
+                }));
+        assertTrue(said.contains("doubted"), said);
+    }
+
+    @Test
     void anotherUsersRunBesideTheOutputIsIgnored() throws IOException {
         dieAfterDecision("mem:/x/monday,ledger");
         world.foreign.add(place());
@@ -430,7 +468,7 @@ class RecoveryTest {
 
     @Test
     void aSubmissionThatIsAPathIsRefused() throws IOException {
-        MemoryFiles files = new MemoryFiles(world.files, Set.of(), () -> {});
+        MemoryFiles files = new MemoryFiles(world.files, Set.of(), Set.of(), () -> {});
         String uri = "mem:/x/.a.rondo-run-" + new UUID(0, 0);
         List<OutputTarget> outputs = List.of(new OutputTarget("", "mem:/x/a", false));
         new RunLog(new DirectoryPlace(files, uri, world))

@@ -62,6 +62,8 @@ final class World implements Clock {
     /** The entries of other users. */
     final Set<String> foreign = new HashSet<>();
 
+    final Set<String> squashed = new HashSet<>();
+
     boolean ledgerRefusesCleaning;
     boolean planningFails;
     /** What the ledger's next publications throw. */
@@ -167,7 +169,7 @@ final class World implements Clock {
 
     /** One run of the job, which dies instead of making more than so many changes. */
     final class Runner implements Clock {
-        private final MemoryFiles storage = new MemoryFiles(files, foreign, this::changing);
+        private final MemoryFiles storage = new MemoryFiles(files, foreign, squashed, this::changing);
         private final RunSites sites = new RunSites(uri -> storage, SETTINGS, this);
         private int changesLeft;
         private Runnable beforeChange = () -> {};
