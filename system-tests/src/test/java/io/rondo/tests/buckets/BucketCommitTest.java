@@ -1,6 +1,5 @@
 package io.rondo.tests.buckets;
 
-import io.rondo.testing.s3.Reply;
 import static io.rondo.tests.buckets.BucketJobs.S3;
 import static io.rondo.tests.buckets.BucketJobs.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,6 +30,7 @@ import io.rondo.plan.storage.BucketStorage;
 import io.rondo.testing.s3.Endpoint;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Reply;
 import io.rondo.testing.s3.Request;
 import io.rondo.tests.buckets.BucketJobs.Action;
 import io.rondo.worker.commit.BucketOutput;

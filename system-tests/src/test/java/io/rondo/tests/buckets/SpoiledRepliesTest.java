@@ -1,10 +1,5 @@
 package io.rondo.tests.buckets;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.jar.Manifest;
-import java.util.jar.JarOutputStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,29 +13,37 @@ import io.rondo.testing.s3.ObjectServer;
 import io.rondo.testing.s3.Request;
 import io.rondo.tests.commands.Commands;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Spoils each request of {@code bin/submit} in turn, in front of MinIO. One bad reply may not even fail the job: the exit
- * code is 0, the output is the whole new one, and nothing else is left.
+ * Spoils the requests of {@code bin/submit} in front of MinIO: first all in one run, and then each in a run of its own.
+ * A fault that passes must not even fail the job: the exit code is 0, the output is the whole new one, and nothing else
+ * is left.
  *
- * <p>{@code -Drondo.spoiled=N} sets the number of runs for each kind of commit, which the seed chooses.
+ * <p>{@code -Drondo.spoiled=N} limits the runs of either sort for each kind of commit. The seed chooses them.
  */
 @Tag("process")
 @Timeout(3600)
 class SpoiledRepliesTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
-    private static final int RUNS = Integer.getInteger("rondo.spoiled", 4);
+    private static final int RUNS = Integer.getInteger("rondo.spoiled", 1);
     private static final Closer CLOSER = new Closer();
 
     private static ObjectServer server;
@@ -69,6 +72,13 @@ class SpoiledRepliesTest {
         ERROR_WITHIN_200,
         LOST_REPLY;
 
+        /** Only the replies to GET and POST have a body. */
+        boolean affects(Request request) {
+            return this != CUT_BODY
+                    || request.method().equals("GET")
+                    || request.method().equals("POST");
+        }
+
         void applyTo(FaultyProxy.Rule rule) {
             switch (this) {
                 case EMPTY_200 -> rule.empty200();
@@ -79,8 +89,29 @@ class SpoiledRepliesTest {
         }
     }
 
+    private interface Spoiled {
+        FaultyProxy.Rule requests();
+
+        Fault fault();
+    }
+
     /** Requests are counted among those of their kind, since some are sent side by side. */
-    private record Spoiled(String kind, int number, Fault fault) {}
+    private record OneRequest(String kind, int number, Fault fault) implements Spoiled {
+        @Override
+        public FaultyProxy.Rule requests() {
+            return proxy.on(request -> kindOf(request).equals(kind)).nth(number);
+        }
+    }
+
+    /** Every other request of each kind, so that each first try is spoiled and its repetition is not. */
+    private record AllRequests(Fault fault) implements Spoiled {
+        @Override
+        public FaultyProxy.Rule requests() {
+            Map<String, Integer> seen = new HashMap<>();
+            return proxy.on(request ->
+                    seen.merge(request.operation() + request.key() + request.query(), 1, Integer::sum) % 2 == 1);
+        }
+    }
 
     public static final class ByLetter implements Program {
         @Override
@@ -137,43 +168,52 @@ class SpoiledRepliesTest {
 
         proxy.reset();
         submit(commit, bucket);
-        List<Spoiled> all = eachFaultOf(proxy.requests());
+        List<Spoiled> single = eachFaultOf(proxy.requests());
         String expected = state(commit, bucket);
         assertTrue(expected.startsWith("read " + commit.result + ", stored " + commit.result + ","), expected);
 
-        Collections.shuffle(all, new Random(SEED));
-        List<Spoiled> chosen = all.subList(0, Math.min(RUNS, all.size()));
+        List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+        Collections.rotate(faults, (int) SEED + commit.ordinal());
+        Collections.shuffle(single, new Random(SEED));
+        List<Spoiled> chosen = Stream.concat(
+                        faults.stream().map(AllRequests::new).limit(RUNS),
+                        single.stream().limit(RUNS))
+                .toList();
         for (Spoiled spoiled : chosen) {
             restore(bucket, before);
             proxy.reset();
-            FaultyProxy.Rule rule =
-                    proxy.on(request -> kind(request).equals(spoiled.kind())).nth(spoiled.number());
+            FaultyProxy.Rule rule = spoiled.requests();
             spoiled.fault().applyTo(rule);
             try {
                 submit(commit, bucket);
-                assertEquals(1, rule.hits());
+                assertTrue(rule.hits() > 0, "nothing was spoiled");
                 assertEquals(expected, state(commit, bucket));
             } catch (AssertionError e) {
                 throw new AssertionError(spoiled + ", with -Drondo.seed=" + SEED + ": " + e.getMessage(), e);
             }
         }
-        System.out.println(commit + ": " + chosen.size() + " of " + all.size() + " spoiled replies changed nothing");
+        System.out.println(commit + ": the whole new output in " + chosen.size() + " runs, of "
+                + (faults.size() + single.size()) + " possible ones");
     }
 
     private static List<Spoiled> eachFaultOf(List<Request> requests) {
         List<Spoiled> all = new ArrayList<>();
         Map<String, Integer> seen = new HashMap<>();
-        for (String kind : requests.stream().map(SpoiledRepliesTest::kind).sorted().toList()) {
-            int number = seen.merge(kind, 1, Integer::sum);
+        for (Request request : requests.stream()
+                .sorted(Comparator.comparing(SpoiledRepliesTest::kindOf))
+                .toList()) {
+            int number = seen.merge(kindOf(request), 1, Integer::sum);
             for (Fault fault : Fault.values()) {
-                all.add(new Spoiled(kind, number, fault));
+                if (fault.affects(request)) {
+                    all.add(new OneRequest(kindOf(request), number, fault));
+                }
             }
         }
         return all;
     }
 
     /** The operation and its key or prefix, without what differs between runs. */
-    private static String kind(Request request) {
+    private static String kindOf(Request request) {
         return request.operation() + " "
                 + withoutIds(request.key() + request.query().getOrDefault("prefix", ""));
     }
@@ -200,7 +240,8 @@ class SpoiledRepliesTest {
                 .toList();
         return "read " + lines(BucketJobs.read("s3://" + bucket + "/out"))
                 + ", stored " + lines(stored)
-                + ", keys " + keys.stream().map(SpoiledRepliesTest::withoutIds).sorted().toList()
+                + ", keys "
+                + keys.stream().map(SpoiledRepliesTest::withoutIds).sorted().toList()
                 + ", uploads " + server.pendingUploads(bucket)
                 + (commit == Commit.POSITION && submit(commit, bucket) ? ", and the input is read again" : "");
     }
@@ -210,7 +251,9 @@ class SpoiledRepliesTest {
     }
 
     private static void restore(String bucket, Map<String, byte[]> objects) {
-        server.keys(bucket).stream().filter(key -> !objects.containsKey(key)).forEach(key -> server.delete(bucket, key));
+        server.keys(bucket).stream()
+                .filter(key -> !objects.containsKey(key))
+                .forEach(key -> server.delete(bucket, key));
         objects.forEach((key, content) -> server.put(bucket, key, content));
     }
 }
