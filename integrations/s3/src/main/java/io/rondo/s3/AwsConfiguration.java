@@ -120,10 +120,7 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
                         if (assumesRole && !roleHasSource) { // the SDK would use the profile's key without the role
                             throw new IllegalStateException("a role without a source");
                         }
-                        return ProfileCredentialsProvider.builder()
-                                .profileFile(profiles)
-                                .profileName(profileName())
-                                .build();
+                        return ProfileCredentialsProvider.create(profileName()); // it follows changes of the files
                     });
         }
         if (isSet(

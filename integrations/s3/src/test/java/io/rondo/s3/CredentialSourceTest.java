@@ -1,6 +1,7 @@
 package io.rondo.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,16 +14,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,16 +92,21 @@ class CredentialSourceTest {
     }
 
     /** @param lines of the profile, separated by semicolons */
-    private String keyWith(String profile, String lines) {
+    private Access accessWith(String profile, String lines) {
         environment.put("AWS_PROFILE", profile);
-        ProfileFile profiles = ProfileFile.builder()
-                .type(ProfileFile.Type.CREDENTIALS)
-                .content("[" + profile + "]\n" + lines.replace("; ", "\n"))
-                .build();
-        var configuration = new AwsConfiguration(System::getProperty, environment::get, profiles);
-        return new Access(configuration.endpoint(), Optional.empty(), configuration.credentials())
-                .key()
-                .accessKeyId();
+        set("aws.sharedCredentialsFile", write(profile, lines).toString());
+        var configuration =
+                new AwsConfiguration(System::getProperty, environment::get, ProfileFile.defaultProfileFile());
+        return new Access(configuration.endpoint(), Optional.empty(), configuration.credentials());
+    }
+
+    private Path write(String profile, String lines) {
+        return assertDoesNotThrow(() ->
+                Files.writeString(directory.resolve("credentials"), "[" + profile + "]\n" + lines.replace("; ", "\n")));
+    }
+
+    private String keyWith(String profile, String lines) {
+        return accessWith(profile, lines).key().accessKeyId();
     }
 
     private void assertEndsAt(String source, String profile, String lines) {
@@ -132,6 +142,19 @@ class CredentialSourceTest {
     @Test
     void aProfileComesBeforeTheContainer() {
         assertEquals("own", keyWith("sales", "aws_access_key_id = own; aws_secret_access_key = s"));
+    }
+
+    @Test
+    @Timeout(30)
+    void aKeyThatIsRenewedInItsFileIsFollowed() throws Exception {
+        Access access = accessWith("sales", "aws_access_key_id = first; aws_secret_access_key = s");
+        assertEquals("first", access.key().accessKeyId());
+        Path file = write("sales", "aws_access_key_id = second; aws_secret_access_key = s");
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(60)));
+        while (!access.key().accessKeyId().equals("second")) { // the SDK looks once a second
+            LockSupport.parkNanos(10_000_000);
+            assertFalse(Thread.interrupted(), "the first key is still used");
+        }
     }
 
     @Test
