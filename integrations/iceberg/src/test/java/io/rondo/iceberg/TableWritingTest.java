@@ -21,6 +21,7 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.formats.Parquet;
+import io.rondo.formats.row.Column;
 import io.rondo.formats.row.Decimal;
 import io.rondo.iceberg.Lake.Job;
 import io.rondo.iceberg.catalog.OpenCatalog;
@@ -45,6 +46,7 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
@@ -332,6 +334,48 @@ class TableWritingTest {
                 "table of metadata",
                 () -> lake.table("ints.files").append(Id.class).check(List.of()));
         assertFalse(lake.catalog.catalog().tableExists(TableIdentifier.of("db", "absent")));
+    }
+
+    @Test
+    void theNameOfABranchTagOrMetadataTableCreatesNothing() throws Exception {
+        create("t", Map.of(), optional(1, "id", Types.LongType.get()));
+        Map.of(
+                        "t.branch_audit", "a branch of the table db.t",
+                        "t.tag_2025", "a tag of the table db.t",
+                        "t.snapshot_id_7", "a snapshot of the table db.t",
+                        "t.at_timestamp_7", "a snapshot of the table db.t",
+                        "absent.branch_audit", "create that first",
+                        "t.Snapshots", "table of metadata",
+                        "t.changes", "table of metadata",
+                        "t$files", "table of metadata")
+                .forEach((name, words) -> {
+                    IcebergSink<Id> sink = lake.table(name).append(Id.class);
+                    assertRefused(words, () -> sink.check(List.of()));
+                    assertRefused(words, () -> sink.creatingTable().check(List.of()));
+                    assertRefused(words, () -> new Job<>(sink.creatingTable(), List.of(new Id(1))).run());
+                });
+        assertEquals(List.of(), lake.catalog.namespaces().listNamespaces(Namespace.of("db")));
+        assertEquals(1, lake.catalog.catalog().listTables(Namespace.of("db")).size());
+
+        for (String name : List.of("branch_offices", "hr.history", "hr.branch_offices")) {
+            new Job<>(lake.table(name).append(Id.class).creatingTable(), List.of(new Id(1))).run();
+        }
+    }
+
+    record Coupon(long id, @Column(optional = true) String coupon) {}
+
+    record Basket(List<Coupon> items) {}
+
+    @Test
+    void anOptionalComponentNeedsItsColumnAtAnyDepth() {
+        create("flat", Map.of(), optional(1, "id", Types.LongType.get()));
+        Types.StructType item = Types.StructType.of(optional(3, "id", Types.LongType.get()));
+        create("nested", Map.of(), optional(1, "items", Types.ListType.ofOptional(2, item)));
+        for (IcebergSink<?> sink : List.of(
+                lake.table("flat").append(Coupon.class).creatingTable(),
+                lake.table("nested").overwrite(Basket.class))) {
+            assertRefused("there is no column coupon", () -> sink.check(List.of()));
+        }
     }
 
     @Test

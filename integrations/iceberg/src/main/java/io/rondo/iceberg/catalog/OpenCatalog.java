@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
@@ -138,6 +139,10 @@ public final class OpenCatalog implements Closeable {
         if (!others.isEmpty() && !others.contains(address.name())) {
             return "The catalog named " + address.name() + " has no such table, but " + String.join(" and ", others)
                     + " in the same database has. Give the catalog's name: .name(\"" + others.get(0) + "\").";
+        }
+        Optional<String> selector = Selectors.refusal(this, table.identifier());
+        if (selector.isPresent()) {
+            return selector.get();
         }
         return namespaces().namespaceExists(table.identifier().namespace())
                 ? "There is no such table. Check its name."

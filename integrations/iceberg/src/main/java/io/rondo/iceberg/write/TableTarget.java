@@ -5,6 +5,7 @@ import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.catalog.Selectors;
 import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.iceberg.catalog.SupportedTables;
 import io.rondo.iceberg.catalog.TableAddress;
@@ -106,6 +107,10 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
     }
 
     private Catalog.TableBuilder newTable(OpenCatalog catalog) {
+        Optional<String> selector = Selectors.refusal(catalog, address.identifier());
+        if (selector.isPresent()) {
+            throw new IllegalPlan(selector.get());
+        }
         Schema schema = NewTable.schema(row);
         PartitionSpec spec = NewTable.partitioning(schema, creation.orElseThrow());
         requirePartitions(spec);
@@ -118,7 +123,8 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
             try {
                 Catalog.TableBuilder table = newTable(catalog);
                 createNamespace(catalog, address.identifier().namespace());
-                return table.create();
+                table.create();
+                return catalog.catalog().loadTable(address.identifier());
             } catch (RuntimeException e) {
                 return find(catalog).orElseThrow(() -> e);
             }
