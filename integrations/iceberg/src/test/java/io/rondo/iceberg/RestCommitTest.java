@@ -2,10 +2,14 @@ package io.rondo.iceberg;
 
 import static io.rondo.iceberg.Lake.Job.CLEAN;
 import static io.rondo.iceberg.Lake.Job.END;
+import static io.rondo.iceberg.Lake.Job.PREPARE;
 import static io.rondo.iceberg.Lake.Job.PUBLISH;
 import static io.rondo.iceberg.Lake.Job.RESERVE;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.iceberg.Lake.Job;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +41,20 @@ class RestCommitTest extends TableCommitTest {
             job.take(PUBLISH, END);
             assertTable(++jobs, jobs, "after " + status);
         }
+    }
+
+    @Test
+    void aCommitThatIsAcceptedWithoutEffectFailsItsStep() throws Exception {
+        Job<Sale> job = append("NL").take(RESERVE, PREPARE);
+        for (int number = PREPARE; number < END; number++) {
+            int step = number;
+            server.dropsCommit.set(true);
+            String message =
+                    assertThrows(IOException.class, () -> job.step(step)).getMessage();
+            assertTrue(message.contains("the table does not show it"), message);
+            job.take(step, step + 1);
+        }
+        assertTable(1, 1, "afterwards");
     }
 
     @Test

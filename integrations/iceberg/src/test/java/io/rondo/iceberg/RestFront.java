@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.iceberg.PartitionSpecParser;
@@ -36,6 +37,9 @@ final class RestFront implements AutoCloseable {
 
     /** If it is not 0, the status with which the next commit is answered although it has succeeded. */
     final AtomicInteger falseStatus = new AtomicInteger();
+
+    /** Whether the next commit is answered with 200, and not executed. */
+    final AtomicBoolean dropsCommit = new AtomicBoolean();
 
     private final List<String> commits = new CopyOnWriteArrayList<>();
     private final InMemoryCatalog tables = new InMemoryCatalog();
@@ -91,7 +95,9 @@ final class RestFront implements AutoCloseable {
             }
             case "POST /v1/namespaces/db/tables/t" -> {
                 commits.add(body);
-                CatalogHandlers.updateTable(tables, TABLE, UpdateTableRequestParser.fromJson(body));
+                if (!dropsCommit.getAndSet(false)) {
+                    CatalogHandlers.updateTable(tables, TABLE, UpdateTableRequestParser.fromJson(body));
+                }
             }
             case "DELETE /v1/namespaces/db/tables/t" -> {
                 tables.dropTable(TABLE, false);

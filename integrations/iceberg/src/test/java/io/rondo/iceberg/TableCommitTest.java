@@ -222,6 +222,55 @@ class TableCommitTest {
         }
     }
 
+    /** Runs work on a storage that loses one file that is written, or ignores one deletion: that with this number. */
+    private static void withStorageThatLies(AtomicInteger left, Path elsewhere, Action work) throws Exception {
+        LocalStorage local = new LocalStorage();
+        OutputStorage lying = (OutputStorage) Proxy.newProxyInstance(
+                Lake.class.getClassLoader(), new Class<?>[] {OutputStorage.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("create") && left.getAndDecrement() == 0) {
+                        return local.create(Files.createTempDirectory(elsewhere, "lost") + "/file");
+                    } else if (method.getName().equals("deleteTree")
+                            && arguments[0].toString().matches(".*(\\.parquet|/_(list|attempt)-.*)")
+                            && left.getAndDecrement() == 0) {
+                        return null;
+                    }
+                    try {
+                        return method.invoke(local, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        JobStorages.Use use = JobStorages.use(uri -> lying);
+        try (use) {
+            work.run();
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aStepFailsIfTheStorageOnlyPretendsToWriteOrDelete() throws Exception {
+        append("NL").run();
+        int jobs = 1;
+        for (int number = RESERVE; number < END; number++) {
+            int step = number;
+            AtomicInteger left = new AtomicInteger(-1);
+            for (int changes = 0; left.get() < 0; changes++) {
+                String when = "step " + step + ", change " + changes;
+                Job<Sale> job = overwrite("DE").take(RESERVE, step);
+                left.set(changes);
+                try {
+                    withStorageThatLies(left, directory, () -> job.step(step));
+                    assertTrue(left.get() >= 0, when);
+                } catch (IOException e) {
+                    assertTrue(left.get() < 0, e::toString);
+                }
+                assertEquals(1, lake.rows("t"), when);
+                job.take(step, END);
+                assertTable(1, ++jobs, when);
+            }
+        }
+    }
+
     @Test
     void aPublicationThatIsOvertakenByAnotherCallOrWriterTakesEffectOnce() throws Exception {
         Job<Sale> job = append("NL").take(RESERVE, PUBLISH);

@@ -65,7 +65,7 @@ record TableFile(StorageIo files, String location, long length) implements Input
     @Override
     public PositionOutputStream create() {
         try {
-            return new Writing(files.create(location));
+            return new Writing(this, files.create(location));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -143,14 +143,17 @@ record TableFile(StorageIo files, String location, long length) implements Input
         }
     }
 
+    /** It closes well only if the storage then has the whole file, so that nothing comes to name a missing one. */
     private static final class Writing extends PositionOutputStream {
+        private final TableFile target;
         private final io.rondo.api.io.OutputFile file;
         private final OutputStream buffer;
         private long position;
         private boolean failed;
         private boolean closed;
 
-        Writing(io.rondo.api.io.OutputFile file) {
+        Writing(TableFile target, io.rondo.api.io.OutputFile file) {
+            this.target = target;
             this.file = file;
             this.buffer = new BufferedOutputStream(new Unbuffered(), BUFFER);
         }
@@ -181,6 +184,9 @@ record TableFile(StorageIo files, String location, long length) implements Input
                         throw new IOException("the file is incomplete, since a write has failed");
                     }
                     buffer.flush();
+                }
+                if (target.stat().filter(stored -> stored.length() == position).isEmpty()) {
+                    throw new IOException("The storage has accepted " + target + ", but does not have it whole.");
                 }
             }
         }

@@ -8,6 +8,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
@@ -77,6 +79,17 @@ record JobFiles(StorageIo storage, String directory) {
         } else {
             for (String name : names) {
                 storage.delete(location(name));
+            }
+        }
+    }
+
+    /** Deletes files, and throws if a listing still has one of them. */
+    void deleteAndCheck(Set<String> names) throws IOException {
+        if (!names.isEmpty()) {
+            delete(names);
+            Optional<String> left = names().stream().filter(names::contains).findFirst();
+            if (left.isPresent()) {
+                throw new IOException(location(left.get()) + " is still there after its deletion.");
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.util.LocationUtil;
@@ -83,8 +84,8 @@ final class JobManifests {
     /** Removes what the job's other tries have written. */
     void keepOnly(String winner) throws IOException {
         metadata.abortUploads(location -> hasLost(location, winner));
-        metadata.delete(
-                metadata.names().stream().filter(name -> hasLost(name, winner)).toList());
+        metadata.deleteAndCheck(
+                metadata.names().stream().filter(name -> hasLost(name, winner)).collect(Collectors.toSet()));
     }
 
     private boolean hasLost(String location, String winner) {

@@ -35,6 +35,9 @@ import org.apache.iceberg.exceptions.CommitFailedException;
  *
  * <p>Clean removes the reservation first. Whoever has added something looks for the reservation afterwards, and takes
  * it back if that is gone.
+ *
+ * <p>No step deletes a file that an earlier snapshot names. Each file that is written, the library's too, is looked up
+ * with its length before anything names it.
  */
 public final class TableCommitter implements Committer {
     /** The key of the job's id in its snapshot's summary, and the start of its properties. */
@@ -83,6 +86,7 @@ public final class TableCommitter implements Committer {
         this.call = call;
     }
 
+    /** Evidence: the table is loaded, also one that was just created, and the reservation's files are found in it. */
     @Override
     public void reserve() throws Exception {
         if (sinks.stream().anyMatch(sink -> sink.mode() != first.mode())) {
@@ -127,6 +131,7 @@ public final class TableCommitter implements Committer {
         }
     }
 
+    /** Evidence: a listing has each chosen file, and the table has the job's property when it is loaded again. */
     @Override
     public String prepare(List<String> written) throws Exception {
         List<String> receipts =
@@ -163,6 +168,8 @@ public final class TableCommitter implements Committer {
             files.delete(List.of(prepared.list()));
             files.removeIfEmpty();
             throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone.");
+        } else if (!load().properties().containsKey(property(call))) {
+            throw notApplied("the property " + property(call));
         }
         return prepared;
     }
@@ -185,7 +192,10 @@ public final class TableCommitter implements Committer {
         }
     }
 
-    /** Whatever a commit throws, it may have taken effect, so only the table can tell. */
+    /**
+     * Evidence: loaded again, the table has the job's snapshot, or the property that came with it. Only the table can tell,
+     * since a commit that throws may have taken effect, and one that returns may not.
+     */
     @Override
     public void publish(String receipt) throws Exception {
         if (receipt.equals(NOTHING)) {
@@ -201,6 +211,10 @@ public final class TableCommitter implements Committer {
                         throw e;
                     }
                     removeLostManifests(now);
+                    return;
+                }
+                if (!isPublished(load())) {
+                    throw notApplied("the job's snapshot");
                 }
             });
             return "";
@@ -258,6 +272,7 @@ public final class TableCommitter implements Committer {
                 .findFirst();
     }
 
+    /** Evidence: loaded again, the table has none of the job's properties, and a listing has no unwanted file. */
     @Override
     public void clean(Optional<String> published) throws Exception {
         Optional<Prepared> prepared =
@@ -284,11 +299,11 @@ public final class TableCommitter implements Committer {
         files.abortUploads(location -> true);
         Set<String> unwanted = new HashSet<>(files.names());
         if (published.isEmpty()) {
-            files.delete(unwanted);
+            files.deleteAndCheck(unwanted);
         } else if (unwanted.remove(published.get().list())) { // else an earlier call has done all this
             WrittenFile.readAll(files.open(published.get().list())).forEach(file -> unwanted.remove(file.name()));
-            files.delete(unwanted);
-            files.delete(List.of(published.get().list()));
+            files.deleteAndCheck(unwanted);
+            files.deleteAndCheck(Set.of(published.get().list()));
         }
         files.removeIfEmpty();
     }
@@ -302,8 +317,15 @@ public final class TableCommitter implements Committer {
                 UpdateProperties update = table.updateProperties();
                 keys.forEach(update::remove);
                 update.commit();
+                if (keys.stream().anyMatch(load().properties()::containsKey)) {
+                    throw notApplied("the removal of " + String.join(" and ", keys));
+                }
             }
         });
+    }
+
+    private static IOException notApplied(String change) {
+        return new IOException("The catalog has accepted " + change + ", but the table does not show it.");
     }
 
     private String property(long preparingCall) {
