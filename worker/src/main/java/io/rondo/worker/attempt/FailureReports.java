@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
+import io.rondo.engine.loading.Organisations;
 import io.rondo.engine.planner.MissingClass;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.compress.UnreadableInput;
@@ -17,10 +18,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +36,10 @@ final class FailureReports {
     /** The engine's packages below {@code io.rondo}. Frames of other packages are the user's. */
     private static final Set<String> ENGINE =
             Set.of("engine", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
+
+    /** The classes that run a task of Hadoop. */
+    private static final Pattern HADOOP = Pattern.compile(
+            "(org\\.apache\\.hadoop\\.(mapred|mapreduce|security|util)|io\\.rondo\\.mapreduce\\.shuffle)\\..*");
 
     private final String memoryAdvice;
 
@@ -59,24 +66,24 @@ final class FailureReports {
             kind = failed.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER;
             code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";
             message = failed.isRefusal()
-                    ? failed.getMessage()
+                    ? shortened(failed.getMessage())
                     : failed.connector() + ": " + withAdvice(failed.getCause());
         } else if (CommandFailed.behind(cause).isPresent()) {
             kind = ErrorKind.USER;
             code = "user-code-failed";
-            message = CommandFailed.behind(cause).get().getMessage();
+            message = shortened(CommandFailed.behind(cause).get().getMessage());
         } else if (cause instanceof RefusedDirectory) {
             kind = ErrorKind.USER;
             code = ErrorCode.DIRECTORY_REFUSED.text();
-            message = cause.getMessage();
+            message = shortened(cause.getMessage());
         } else if (RecordLimit.hasRefused(cause)) {
             kind = ErrorKind.USER;
             code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();
-            message = cause.getMessage();
+            message = shortened(cause.getMessage());
         } else if (cause instanceof RondoException known && (!users || TooManyRejects.is(known))) {
             kind = known.kind();
             code = known.code();
-            message = known.getMessage() + (known.getCause() == null ? callOf(known) : "");
+            message = shortened(known.getMessage()) + (known.getCause() == null ? callOf(known) : "");
         } else if (users) {
             kind = ErrorKind.USER;
             code = "user-code-failed";
@@ -84,7 +91,7 @@ final class FailureReports {
         } else if (cause instanceof UnreadableInput) {
             kind = ErrorKind.USER;
             code = "file-corrupt";
-            message = cause.getMessage();
+            message = shortened(cause.getMessage());
         } else if (cause instanceof IOException || cause instanceof UncheckedIOException) {
             boolean full = isFull(cause);
             kind = full ? ErrorKind.RESOURCE : ErrorKind.RETRYABLE;
@@ -99,12 +106,14 @@ final class FailureReports {
             message = withAdvice(cause);
         }
         return new Report.Failed(
-                attempt.id(), kind, code, shortened(message), attempt.position().toString(), log);
+                attempt.id(), kind, code, message, attempt.position().toString(), log);
     }
 
     private static String withAdvice(Throwable cause) {
         return describe(cause)
-                + MissingClass.advice(cause).map(advice -> "\n" + advice).orElse("");
+                + MissingClass.advice(cause)
+                        .map(advice -> "\n" + shortened(advice))
+                        .orElse("");
     }
 
     /** Shortens a message, since it may quote a record of any size and the master keeps it. */
@@ -176,7 +185,7 @@ final class FailureReports {
     private static String withoutWrapper(Throwable e) {
         Throwable cause = e.getCause() instanceof FileSystemException ? e.getCause() : e;
         String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        return cause instanceof FileSystemException ? cause.toString() : message;
+        return shortened(cause instanceof FileSystemException ? cause.toString() : message);
     }
 
     /** The user's lines that led to a refused call; empty if there are none. */
@@ -239,8 +248,9 @@ final class FailureReports {
     }
 
     /**
-     * Appends the innermost frame, and of the others the user's: the first ones, and the one that the engine called.
-     * The engine's own are left out, such as those of a {@code TaskContext} that refuses a call.
+     * Appends the first frames, the one that the engine called, and the one that Hadoop called. The user's code may lie
+     * between libraries, so the innermost frame of each organisation is among them too. The engine's own are left out,
+     * such as those of a {@code TaskContext} that refuses a call.
      */
     private static void frames(StackTraceElement[] trace, StringBuilder text) {
         // Spark's frames may follow those of the attempt.
@@ -258,8 +268,15 @@ final class FailureReports {
                 own.add(trace[i]);
             }
         }
+        int calledByHadoop = own.size() - 1;
+        while (calledByHadoop >= 0
+                && HADOOP.matcher(own.get(calledByHadoop).getClassName()).matches()) {
+            calledByHadoop--;
+        }
+        Set<String> organisations = new HashSet<>();
         for (int i = 0; i < own.size(); i++) {
-            if (i < FRAMES - 1 || i == own.size() - 1) {
+            boolean first = organisations.add(Organisations.of(own.get(i).getClassName()));
+            if (first || i < FRAMES - 1 || i == calledByHadoop || i == own.size() - 1) {
                 text.append("\n    at ").append(own.get(i));
             }
         }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,27 @@ class FailureReportsTest {
                 "java.lang.IllegalStateException: odd\n    at java.util.List.get(List.java:1)\n"
                         + "    at com.example.Job.run(Source.java:7)",
                 failed.message());
+    }
+
+    @Test
+    void theUsersFrameIsKeptBelowLibrariesAndAboveFrameworks() {
+        String mapper = "org.apache.hadoop.mapreduce.Mapper";
+        String shuffle = "io.rondo.mapreduce.shuffle.";
+        for (String user : List.of("com.example.Job$Map", "Job$Map", "org.apache.hadoop.examples.Job")) {
+            assertKeeps(user, "java.lang.System", shuffle + "A", shuffle + "B", shuffle + "C", user, mapper);
+        }
+        String gson = "com.google.gson.";
+        String user = "com.example.Parse";
+        assertKeeps(user, gson + "A", gson + "B", gson + "C", gson + "D", user, "org.apache.crunch.Mapper", mapper);
+    }
+
+    private void assertKeeps(String user, String... classes) {
+        Exception thrown = new IllegalStateException("a long record ".repeat(1000));
+        thrown.setStackTrace(Stream.of(classes)
+                .map(name -> new StackTraceElement(name, "run", "Source.java", 7))
+                .toArray(StackTraceElement[]::new));
+        String message = report(new UserCode.Failed(thrown)).message();
+        assertTrue(message.contains("at " + user + ".run"), message);
     }
 
     @Test
