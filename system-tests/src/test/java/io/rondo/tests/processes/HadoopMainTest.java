@@ -33,7 +33,8 @@ class HadoopMainTest {
     private static final String LIBRARY = """
             public class Upper extends org.apache.hadoop.mapreduce.Mapper<Object, Object, Object, Object> {
                 static {
-                    if (System.setProperty("upper.loaded", "yes") != null) throw new Error("loaded twice");
+                    boolean again = System.setProperty("upper.loaded", "yes") != null;
+                    if (again && Boolean.getBoolean("upper.once")) throw new Error("loaded twice");
                 }
                 protected void map(Object key, Object line, Context out) throws java.io.IOException, InterruptedException {
                     if (out.getConfiguration().getBoolean("fail", false)) throw new IllegalStateException("no " + line);
@@ -69,6 +70,7 @@ class HadoopMainTest {
                         System.out.print(succeeded ? "" : job.getStatus().getFailureInfo());
                         System.exit(succeeded ? 0 : 7);
                     }
+                    System.setProperty("upper.once", "true");
                     new Upper();
                     ControlledJob first = job(args[0], args[1]);
                     ControlledJob second = job(args[1], args[2]);
@@ -143,7 +145,8 @@ class HadoopMainTest {
 
     @Test
     void aChainRunsWithTheSubmittersClassesAndTheCommandWaitsForItsThreads() throws Exception {
-        Ended ended = driver(List.of("-D", "fs.s3a.secret.key=x"), input(), "first", "second");
+        List<String> options = List.of("-D", "fs.s3a.secret.key=x", "-D", "mapreduce.rondo.shared-classes=true");
+        Ended ended = driver(options, input(), "first", "second");
 
         assertEquals("2 jobs\n", ended.out(), ended.errors());
         assertEquals(0, ended.exit());

@@ -44,7 +44,7 @@ public final class Attempts implements AutoCloseable {
             timeouts.enter(attempt, limit, log);
             return assignment instanceof Assignment.RunOutput step && environment instanceof AttemptEnvironment ofWorker
                     ? SinkStep.run(step, source.get(), ofWorker)
-                    : new TaskAttempt(attempt, source.get(), environment).run();
+                    : runTask(attempt, source.get());
         } catch (Exception | Error e) {
             Report.Failed failed = failures.report(attempt, e, log.get());
             if (failed.kind() != ErrorKind.RETRYABLE && !attempt.cancelled()) {
@@ -55,6 +55,14 @@ public final class Attempts implements AutoCloseable {
             timeouts.leave(attempt);
             attempt.end();
             thread.setContextClassLoader(before);
+        }
+    }
+
+    private Report runTask(RunningAttempt attempt, JobCode code) throws Exception {
+        try (TaskClasses.Lease classes = code.lease()) {
+            Report report = new TaskAttempt(attempt, code, classes, environment).run();
+            classes.succeeded();
+            return report;
         }
     }
 

@@ -51,6 +51,7 @@ public final class JobCode implements AutoCloseable {
     private final JobFile file;
     private final JobLoaders loaders;
     private final URLClassLoader loader;
+    private final TaskClasses taskClasses;
     private final Map<String, Path> sideFiles;
     private final BroadcastTables tables = new BroadcastTables();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
@@ -69,6 +70,7 @@ public final class JobCode implements AutoCloseable {
         this.file = file;
         this.loaders = loaders;
         this.loader = loader;
+        this.taskClasses = new TaskClasses(loader, submission.settings());
     }
 
     /** Fetches the job's files into the directory and checks the digest of each. */
@@ -161,8 +163,13 @@ public final class JobCode implements AutoCloseable {
      * class loader, since user code may look for it there.
      */
     StageGraph graph() {
-        Thread.currentThread().setContextClassLoader(loader);
-        JobPlan plan = define();
+        return graph(loader);
+    }
+
+    /** The same with the classes that an attempt has {@link #lease leased}. */
+    StageGraph graph(ClassLoader classes) {
+        Thread.currentThread().setContextClassLoader(classes);
+        JobPlan plan = define(classes);
         JobPlanner.requireSame(submission.fingerprint(), plan);
         return StageGraph.of(plan, file.sizes());
     }
@@ -183,6 +190,10 @@ public final class JobCode implements AutoCloseable {
         }
     }
 
+    TaskClasses.Lease lease() {
+        return taskClasses.lease();
+    }
+
     BroadcastTables tables() {
         return tables;
     }
@@ -195,10 +206,10 @@ public final class JobCode implements AutoCloseable {
         return choices.get(stage);
     }
 
-    private JobPlan define() {
+    private JobPlan define(ClassLoader classes) {
         String name = submission.code().programClass();
         try {
-            var constructor = Class.forName(name, true, loader).getDeclaredConstructor();
+            var constructor = Class.forName(name, true, classes).getDeclaredConstructor();
             constructor.setAccessible(true);
             return Plans.define(
                     (Program) constructor.newInstance(), submission.code().arguments(), submission.settings());
@@ -245,6 +256,7 @@ public final class JobCode implements AutoCloseable {
     public void close() throws IOException {
         try (Closer closer = new Closer()) {
             closer.add(() -> loaders.release(loader));
+            closer.add(taskClasses);
             shared.values().forEach(closer::add);
         }
     }

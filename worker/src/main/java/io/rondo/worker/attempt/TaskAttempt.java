@@ -45,6 +45,7 @@ final class TaskAttempt implements TaskHost {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobCode code;
+    private final TaskClasses.Lease classes;
     private final AttemptServices services;
     private final StageGraph graph;
     private final Stage stage;
@@ -63,12 +64,13 @@ final class TaskAttempt implements TaskHost {
     private TaskInput input;
     private MapOutputFile mapOutput;
 
-    TaskAttempt(RunningAttempt attempt, JobCode code, AttemptServices services) {
+    TaskAttempt(RunningAttempt attempt, JobCode code, TaskClasses.Lease classes, AttemptServices services) {
         this.attempt = attempt;
         this.id = attempt.id();
         this.code = code;
+        this.classes = classes;
         this.services = services;
-        this.graph = code.graph();
+        this.graph = code.graph(classes.loader());
         this.stage = new StageNumbers(graph).stage(id.stage());
         this.head = graph.head(stage, id.task());
         this.views = PassThrough.possible(graph, head);
@@ -101,6 +103,7 @@ final class TaskAttempt implements TaskHost {
                     PositionWriter.write(code, services.storages(), outputs);
                 }
                 input = openInput();
+                classes.awaitTurn(context::progress);
                 return runPipeline();
             } catch (IOException e) {
                 throw shuffles.cause(e);
@@ -293,7 +296,8 @@ final class TaskAttempt implements TaskHost {
 
     /** The shape of the task's partition with a fold of its own, since the user's is for one thread. */
     ShuffleShape<?, ?> shapeForAnotherThread() {
-        return ((Operation.Receive) code.graph().operators().get(head.id()).operation())
+        return ((Operation.Receive)
+                        code.graph(classes.loader()).operators().get(head.id()).operation())
                 .shuffle()
                 .receiving();
     }

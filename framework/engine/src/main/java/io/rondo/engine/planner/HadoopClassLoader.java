@@ -62,9 +62,14 @@ public class HadoopClassLoader extends JobClassLoader {
         return new HadoopClassLoader(jars.urls(), engine, jars);
     }
 
+    /** Whether each loader of a job's classes needs its own copy of this class of Hadoop. */
+    public static boolean isCopied(String name) {
+        return COPIED.matcher(name).matches();
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!COPIED.matcher(name).matches()) {
+        if (!isCopied(name)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

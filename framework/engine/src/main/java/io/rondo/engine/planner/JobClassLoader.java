@@ -69,14 +69,15 @@ public class JobClassLoader extends AdaptingClassLoader {
             System.getProperties().putIfAbsent("org.apache.logging.log4j.simplelog.level", "INFO");
         }
         if (findResource(SERVICES + "java.sql.Driver") != null) {
-            registerDrivers();
+            registerDrivers(this);
         }
     }
 
     /** DriverManager looks for drivers only once in a process, so it would not find those of a second job or loader. */
-    private void registerDrivers() {
+    public static void registerDrivers(ClassLoader loader) {
         try {
-            ServiceLoader.load(Driver.class, this).forEach(driver -> {}); // a driver registers itself when it is loaded
+            ServiceLoader.load(Driver.class, loader)
+                    .forEach(driver -> {}); // a driver registers itself when it is loaded
         } catch (ServiceConfigurationError | LinkageError unusable) {
             // DriverManager passes over such a driver too, and tells who asks for it that there is none.
         }
@@ -117,7 +118,8 @@ public class JobClassLoader extends AdaptingClassLoader {
         }
     }
 
-    private static void trustOwnClasses(ClassLoader ofAvro) {
+    /** Lets the Avro of this loader work with the classes of jobs. */
+    public static void trustOwnClasses(ClassLoader ofAvro) {
         try {
             Class.forName("io.rondo.formats.avro.TrustedClasses", true, ofAvro);
         } catch (ClassNotFoundException | NoClassDefFoundError anotherAvro) {

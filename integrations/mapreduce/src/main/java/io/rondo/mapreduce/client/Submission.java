@@ -6,6 +6,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.Engine;
+import io.rondo.engine.connector.Connectors;
 import io.rondo.engine.planner.JobRequest;
 import io.rondo.engine.planner.LoadedProgram;
 import io.rondo.engine.planner.SubmitterClasses;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.hadoop.conf.Configuration;
@@ -179,15 +181,29 @@ final class Submission {
     private Engine.PreparedJob prepare(StagedJob job, String loan) throws IOException {
         JobClassPath.Jars jars = classPath.staged(job.directory());
         try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
+            Settings given = settings();
+            boolean ownProcesses = given.flag(SettingKey.JVM_PER_TASK);
+            JobNeeds needs = new JobNeeds(conf, loader);
+            Optional<String> need = ownProcesses ? Optional.empty() : needs.sharedClasses(sharesClasses);
+            if (!sharesClasses) {
+                needs.warnOfDriversFields();
+            }
+            Optional<String> inPlace = needs.outputInPlace();
+            if (inPlace.isPresent()) {
+                CommitPlan.demandInPlace(job, inPlace.get());
+            }
             JobRequest plain = JobRequest.of(
                     new LoadedProgram(new HadoopProgram(), loader),
                     job.arguments(),
                     List.of(),
                     Map.of(),
-                    settings(),
+                    need.map(reason -> withOriginals(given, reason)).orElse(given),
                     false);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
+            if (ownProcesses || need.isPresent()) {
+                settings.put(JobSubmission.TASKS_TAKE_TURNS, "true");
+            }
             for (String key : List.of(MRJobConfig.MAP_MAX_ATTEMPTS, MRJobConfig.REDUCE_MAX_ATTEMPTS)) {
                 if (!isDefault(conf, key)) {
                     settings.put(key, Integer.toString(conf.getInt(key, 1)));
@@ -206,6 +222,19 @@ final class Submission {
                             plain.reducers(),
                             UserGroupInformation.getCurrentUser().getShortUserName()));
         }
+    }
+
+    /** The settings of a job whose tasks cannot run on copies of its classes. Tells the user what follows from that. */
+    private Settings withOriginals(Settings given, String reason) {
+        String key = SettingKey.JVM_PER_TASK.key();
+        if (session.embedded() || given.given().containsKey(key)) {
+            Connectors.warn("The job's tasks run one at a time, as on Hadoop's local runner, since " + reason + ".");
+            return given;
+        }
+        Connectors.warn("Each of the job's tasks gets a JVM of its own, since " + reason + ".");
+        Map<String, String> all = new HashMap<>(given.given());
+        all.put(key, "true");
+        return Settings.of(all);
     }
 
     /** Rondo's settings, and those of Hadoop that mean the same where the site or the job has set them. */

@@ -3,10 +3,13 @@ package io.rondo.mapreduce.commit;
 import io.rondo.api.TaskContext;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
+import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.TaskAttemptID;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
 
 /**
  * The part of one attempt, of a map or a reduce, in the commit of its job. The attempt calls {@link #begin} before
@@ -23,6 +26,8 @@ public final class AttemptCommit {
     private String ended;
     /** Null unless the job is hidden. */
     private Place.HiddenAttempt files;
+    /** The output directory as the job has named it. */
+    private String named;
     /** Null until the attempt has finished. */
     private String receipt;
 
@@ -57,8 +62,27 @@ public final class AttemptCommit {
             }
         }
         if (plan.isHidden()) {
+            named = conf.get(FileOutputFormat.OUTDIR);
             files = Place.of(plan.destination().orElseThrow(), name, conf).begin(conf, id, plan);
         }
+    }
+
+    /**
+     * Gives the configuration its real output directory again, from which tasks derive names and other paths, and {@link
+     * Redirect redirects} what they write there. Called once the committer is set up, which keeps the hidden directory.
+     *
+     * @return the settings that redirect any other configuration
+     */
+    public Map<String, String> showOutput() throws IOException {
+        if (files == null) {
+            return Map.of();
+        }
+        Map<String, String> settings = new Redirect(
+                        plan.destination().orElseThrow(), new Path(conf.get(FileOutputFormat.OUTDIR)))
+                .settings(conf);
+        settings.forEach(conf::set);
+        conf.set(FileOutputFormat.OUTDIR, named);
+        return settings;
     }
 
     private String replaced(int attempt) {

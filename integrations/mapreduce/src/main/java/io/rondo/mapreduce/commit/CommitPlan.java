@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -51,7 +52,9 @@ public final class CommitPlan {
                     || (job.given().isEmpty() && !new Directories(job.directory(), conf).exists(job.confFile()))) {
                 return read(job); // a late worker must not bring an ended job back
             }
-            CommitPlan plan = chosenFor(job);
+            CommitPlan plan = new CommitPlan(new Properties());
+            plan.choose(
+                    conf, job.id(), notes.read(Notes.IN_PLACE).map(text -> new String(text, StandardCharsets.UTF_8)));
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             plan.values.store(bytes, null);
             notes.begin();
@@ -63,6 +66,13 @@ public final class CommitPlan {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new InterruptedIOException("interrupted while a job was submitted"));
         }
+    }
+
+    /** Called before {@link #of}, for a job whose tasks need the real output directory. The reason is a clause. */
+    public static void demandInPlace(StagedJob job, String reason) throws IOException {
+        Notes notes = new Notes(job, job.conf());
+        notes.begin();
+        notes.write(Notes.IN_PLACE, reason.getBytes(StandardCharsets.UTF_8));
     }
 
     /** What was chosen. Throws if the job's notes are not there. */
@@ -79,17 +89,17 @@ public final class CommitPlan {
     /** What the first call of {@link #of} would choose now. Nothing is written. */
     static CommitPlan chosenFor(StagedJob job) throws IOException, InterruptedException {
         CommitPlan plan = new CommitPlan(new Properties());
-        plan.choose(job.conf(), job.id());
+        plan.choose(job.conf(), job.id(), Optional.empty());
         return plan;
     }
 
-    private void choose(JobConf conf, JobID job) throws IOException, InterruptedException {
+    private void choose(JobConf conf, JobID job, Optional<String> inPlace) throws IOException, InterruptedException {
         Class<?> format = Committers.format(conf);
         OutputCommitter committer = Committers.ofJob(new JobConf(conf), job);
         String directory = conf.get(FileOutputFormat.OUTDIR, "");
         boolean forFiles = Committers.isForFiles(committer);
         if (forFiles && !directory.isEmpty()) {
-            chooseForDirectory(conf, job, committer, new Path(directory));
+            chooseForDirectory(conf, job, committer, new Path(directory), inPlace);
         } else if (Committers.ownClasses(committer).isEmpty()
                 || committer.getClass().getEnclosingClass() == NullOutputFormat.class) {
             set("speculation", isNull(format));
@@ -108,7 +118,8 @@ public final class CommitPlan {
                 || org.apache.hadoop.mapred.lib.NullOutputFormat.class.isAssignableFrom(format);
     }
 
-    private void chooseForDirectory(JobConf conf, JobID job, OutputCommitter committer, Path directory)
+    private void chooseForDirectory(
+            JobConf conf, JobID job, OutputCommitter committer, Path directory, Optional<String> inPlace)
             throws IOException, InterruptedException {
         String name = "its committer " + committer.getClass().getName();
         Path destination = directory.getFileSystem(conf).makeQualified(directory);
@@ -127,7 +138,9 @@ public final class CommitPlan {
             return;
         }
         values.setProperty("destination", destination.toString());
-        if (bucket && (ownTaskSteps || ownJobSteps)) {
+        if (inPlace.isPresent()) {
+            warn(inPlace.get());
+        } else if (bucket && (ownTaskSteps || ownJobSteps)) {
             warn(name + " renames files, which a bucket can only copy");
         } else if (exists && ownJobSteps) {
             warn(name + " may need what is in " + destination + " already");

@@ -65,6 +65,7 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
         writesHiddenFiles = plan.isHidden()
                 && (output.writesFiles() || FileOutputFormat.class.isAssignableFrom(Committers.format(conf)));
         committer.setupTask(context);
+        commit.showOutput();
         writer = output.open(context, Reporter.NULL);
     }
 
@@ -85,8 +86,8 @@ final class FormatWriter<K, V> implements SinkWriter<K, V> {
         RecordWriter<Object, Object> closing = writer;
         writer = null;
         closing.close(context);
+        commit.beforeCommitTask();
         if (committer.needsTaskCommit(context)) {
-            commit.beforeCommitTask();
             committer.commitTask(context);
         }
         committer = null;

@@ -10,6 +10,9 @@ import org.apache.hadoop.fs.Path;
 final class Notes {
     /** The {@link CommitPlan}. */
     static final String PLAN = "plan";
+    /** Holds the reason for which the client wants the committer to work in place. */
+    static final String IN_PLACE = "in-place";
+
     /** Holds the name that the job has in Rondo's commit. */
     static final String JOB = "job";
     /** The reservation has been repeated, so an earlier call of it may still go on. */
@@ -42,7 +45,7 @@ final class Notes {
         return "ended-" + Place.brief(job);
     }
 
-    /** Called once, on the client. */
+    /** Called on the client. */
     void begin() throws IOException {
         files.make(directory);
     }

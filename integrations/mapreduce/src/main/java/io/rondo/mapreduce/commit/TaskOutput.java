@@ -20,6 +20,7 @@ public final class TaskOutput {
     private final OutputFormat<Object, Object> format;
 
     private final OutputCommitter committer;
+    private final Path directory;
 
     /** Sets the attempt's work path in {@code conf}. */
     @SuppressWarnings("unchecked")
@@ -28,18 +29,23 @@ public final class TaskOutput {
         this.conf = conf;
         this.format = newApi ? (OutputFormat<Object, Object>) Committers.newFormat(conf) : null;
         this.committer = newApi ? format.getOutputCommitter(context) : conf.getOutputCommitter();
-        Path output = FileOutputFormat.getOutputPath(conf);
-        if (output != null) {
+        this.directory = FileOutputFormat.getOutputPath(conf);
+        if (directory != null) {
             FileOutputFormat.setWorkOutputPath(
                     conf,
                     committer instanceof FileOutputCommitter files
                             ? files.getTaskAttemptPath((org.apache.hadoop.mapred.TaskAttemptContext) context)
-                            : output);
+                            : directory);
         }
     }
 
     public OutputCommitter committer() {
         return committer;
+    }
+
+    /** The one in which the committer works; null if the job has none. */
+    public Path directory() {
+        return directory;
     }
 
     /** Whether the format is a {@code FileOutputFormat}. */

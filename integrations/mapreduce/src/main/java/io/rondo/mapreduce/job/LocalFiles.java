@@ -15,6 +15,7 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RawLocalFileSystem;
@@ -27,12 +28,16 @@ import org.apache.hadoop.util.functional.InvocationRaisingIOE;
  * starts {@code chmod} for each file that it writes and {@code ls} for each that it lists, and it reads and writes 4 KiB
  * at a time.
  */
-public final class LocalFiles extends LocalFileSystem {
+public class LocalFiles extends LocalFileSystem {
     private static final String KEY = "fs.file.impl";
     private static final int BUFFER = 64 << 10;
 
     public LocalFiles() {
-        super(new Raw());
+        this(new Raw());
+    }
+
+    protected LocalFiles(FileSystem raw) {
+        super(raw);
     }
 
     /** Makes this the file system of {@code file:} in {@code target}, unless {@code given} names one. */

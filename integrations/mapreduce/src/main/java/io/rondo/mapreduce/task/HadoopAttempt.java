@@ -140,6 +140,7 @@ final class HadoopAttempt {
             OutputCommitter committer = output.committer();
             try {
                 committer.setupTask(hadoop);
+                JobSurroundings.addDefaults(conf, commit.showOutput());
                 loop.run(this);
                 context.positionBy(() -> "");
                 context.progress();

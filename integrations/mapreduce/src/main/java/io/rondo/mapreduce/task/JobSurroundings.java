@@ -1,19 +1,23 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.engine.loading.UnloadingClassLoader;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.plan.task.WorkerContext;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Map;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.MRJobConfig;
@@ -24,6 +28,8 @@ import org.apache.hadoop.security.UserGroupInformation;
 
 /** What the attempts of a job in one process share: its splits, its credentials and its distributed cache. */
 final class JobSurroundings implements Closeable {
+    private static final String DEFAULTS = "rondo-task.xml";
+
     private final Credentials credentials;
     /** Null unless the job has secrets, which the process's own user must not be given. */
     private final UserGroupInformation user;
@@ -32,8 +38,6 @@ final class JobSurroundings implements Closeable {
     private final Path targets;
     private final List<TaskSplitMetaInfo> splits;
     private LocalCache cache;
-    /** Finds cached files as resources, since YARN has the working directory on the class path. Null without any. */
-    private URLClassLoader loader;
 
     JobSurroundings(StagedJob job, WorkerContext context) throws IOException {
         JobConf conf = job.conf();
@@ -54,8 +58,6 @@ final class JobSurroundings implements Closeable {
         if (!cache.links().isEmpty()) {
             Disk.deleteTree(targets);
             cache.linkInto(targets);
-            loader = new URLClassLoader(
-                    new URL[] {targets.toUri().toURL()}, Thread.currentThread().getContextClassLoader());
         }
     }
 
@@ -104,17 +106,40 @@ final class JobSurroundings implements Closeable {
         cache.linkInto(HadoopTask.workingDirectory(conf));
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (Closeable links = CurrentDirectoryLinks.OF_PROCESS.take(targets, openedByName(conf), progress)) {
-            if (loader != null) {
-                conf.setClassLoader(loader);
-                thread.setContextClassLoader(loader);
-            }
+        try (Closeable links = CurrentDirectoryLinks.OF_PROCESS.take(targets, openedByName(conf), progress);
+                URLClassLoader loader = new UnloadingClassLoader(resources(conf), before)) {
+            conf.setClassLoader(loader);
+            thread.setContextClassLoader(loader);
             asUser(() -> {
                 applyWorkingDirectory(conf);
                 attempt.run();
             });
         } finally {
             thread.setContextClassLoader(before);
+        }
+    }
+
+    /** The attempt's defaults, and the cached files, since YARN has the working directory on the class path. */
+    private URL[] resources(JobConf conf) throws IOException {
+        URL own = Files.createDirectories(defaults(conf).getParent()).toUri().toURL();
+        return cache.links().isEmpty()
+                ? new URL[] {own}
+                : new URL[] {own, targets.toUri().toURL()};
+    }
+
+    private static Path defaults(JobConf conf) {
+        return HadoopTask.workingDirectory(conf).resolveSibling("conf").resolve(DEFAULTS);
+    }
+
+    /** Puts settings into each configuration that an attempt makes from now on. Only its class loader finds them. */
+    static void addDefaults(JobConf conf, Map<String, String> settings) throws IOException {
+        if (!settings.isEmpty()) {
+            Configuration added = new Configuration(false);
+            settings.forEach(added::set);
+            try (OutputStream out = Files.newOutputStream(defaults(conf))) {
+                added.writeXml(out);
+            }
+            Configuration.addDefaultResource(DEFAULTS);
         }
     }
 
@@ -160,9 +185,6 @@ final class JobSurroundings implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (loader != null) {
-            loader.close();
-        }
         if (user != null) {
             FileSystem.closeAllForUGI(user);
         }

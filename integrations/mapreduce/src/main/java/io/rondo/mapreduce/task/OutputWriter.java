@@ -1,7 +1,6 @@
 package io.rondo.mapreduce.task;
 
 import java.io.IOException;
-import org.apache.hadoop.mapred.FileOutputFormat;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.Counter;
 import org.apache.hadoop.mapreduce.RecordWriter;
@@ -20,8 +19,7 @@ final class OutputWriter extends RecordWriter<Object, Object> {
         this.reporter = attempt.reporter;
         this.records = reporter.getCounter(
                 attempt.task.isMapTask() ? TaskCounter.MAP_OUTPUT_RECORDS : TaskCounter.REDUCE_OUTPUT_RECORDS);
-        this.bytes = attempt.traffic.writing(
-                attempt.output.writesFiles() ? FileOutputFormat.getOutputPath(conf) : null, conf);
+        this.bytes = attempt.traffic.writing(attempt.output.writesFiles() ? attempt.output.directory() : null, conf);
         long start = bytes.now();
         this.writer = attempt.output.open(context, reporter);
         bytes.countSince(start);

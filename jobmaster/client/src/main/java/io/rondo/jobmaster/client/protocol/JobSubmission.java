@@ -126,6 +126,9 @@ public record JobSubmission(
      */
     public static final String HADOOP_JOB = "rondo.hadoop-job";
 
+    /** The tasks of a Hadoop job with this setting get no copies of its classes, and a process runs one at a time. */
+    public static final String TASKS_TAKE_TURNS = "rondo.tasks-take-turns";
+
     /** The directory of all job files. */
     public static final String FILES = StorePath.ENGINE_DIRECTORY + "/jobs";
 

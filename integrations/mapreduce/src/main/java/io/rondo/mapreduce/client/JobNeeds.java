@@ -1,0 +1,109 @@
+package io.rondo.mapreduce.client;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.hadoop.DirectWrites;
+import io.rondo.engine.hadoop.ProgramCode;
+import io.rondo.engine.hadoop.SharedStatics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
+
+/** What a job needs in order to run as on Hadoop, by its bytecode or by its settings. Reasons are clauses. */
+final class JobNeeds {
+    private static final String SHARED_CLASSES = "mapreduce.rondo.shared-classes";
+    private static final String OUTPUT_IN_PLACE = "mapreduce.rondo.output-in-place";
+
+    private static final Pattern SEPARATORS = Pattern.compile("[,;:=\\s]+");
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("(?=.{1,300}$)\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}.]*");
+
+    private final Configuration conf;
+    private final ProgramCode code;
+
+    /** Called on the thread that submits the job. */
+    JobNeeds(Configuration conf, ClassLoader job) {
+        this.conf = conf;
+        this.code = new ProgramCode(job, words(conf), driverFrames());
+    }
+
+    /**
+     * Why its tasks need the one original of its classes, where they would otherwise get copies.
+     *
+     * @param withDriver whether the tasks run in this process, so that they could see what the driver has set
+     */
+    Optional<String> sharedClasses(boolean withDriver) {
+        SharedStatics statics = new SharedStatics(code);
+        return bySetting(
+                SHARED_CLASSES,
+                () -> statics.onceInAProcess().or(() -> withDriver ? statics.passedInStatics() : Optional.empty()));
+    }
+
+    /** For a job whose tasks run in other processes. */
+    void warnOfDriversFields() {
+        new SharedStatics(code)
+                .setOnlyByDriver()
+                .ifPresent(field -> Connectors.warn("The driver sets the static field " + field + ", but the tasks that"
+                        + " read it run in other processes and do not see that, as on Hadoop's clusters. Pass the value"
+                        + " in the job's Configuration."));
+    }
+
+    /** Why its tasks must write to the real output directory. */
+    Optional<String> outputInPlace() {
+        String directory = conf.get(FileOutputFormat.OUTDIR, "");
+        if (directory.isEmpty()) {
+            return Optional.empty();
+        }
+        String scheme = Objects.requireNonNullElseGet(
+                new Path(directory).toUri().getScheme(),
+                () -> FileSystem.getDefaultUri(conf).getScheme());
+        return bySetting(
+                OUTPUT_IN_PLACE,
+                () -> DirectWrites.in(code, scheme).map(call -> call + ", by which tasks may write there directly"));
+    }
+
+    private Optional<String> bySetting(String key, Supplier<Optional<String>> otherwise) {
+        String value = conf.getTrimmed(key, "");
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "" -> otherwise.get();
+            case "true" -> Optional.of(key + " is set");
+            case "false" -> Optional.empty();
+            default -> throw new IllegalPlan(key + " is '" + value + "'. Set it to true or false.");
+        };
+    }
+
+    private static Set<String> words(Configuration conf) {
+        Set<String> words = new TreeSet<>();
+        for (Map.Entry<String, String> property : conf) {
+            if (!Submission.isDefault(conf, property.getKey())) {
+                SEPARATORS
+                        .splitAsStream(property.getValue())
+                        .filter(CLASS_NAME.asMatchPredicate())
+                        .forEach(words::add);
+            }
+        }
+        return words;
+    }
+
+    /** Of all threads but the engine's, which are daemons: {@code JobControl} submits on a thread of its own. */
+    private static List<StackTraceElement> driverFrames() {
+        List<StackTraceElement> frames = new ArrayList<>();
+        Thread.getAllStackTraces().forEach((thread, stack) -> {
+            if (!thread.isDaemon() || thread == Thread.currentThread()) {
+                frames.addAll(List.of(stack));
+            }
+        });
+        return frames;
+    }
+}
