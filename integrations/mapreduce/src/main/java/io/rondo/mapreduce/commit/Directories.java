@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
@@ -27,6 +29,7 @@ import org.apache.hadoop.fs.FileUtil;
 import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.PathIsNotEmptyDirectoryException;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.UserGroupInformation;
@@ -42,7 +45,16 @@ final class Directories {
     private final FileSystem files;
     private final boolean local;
 
-    record Child(Path path, boolean directory) {}
+    record Child(Path path, boolean directory) {
+        boolean isHidden() {
+            return path.getName().startsWith("_") || path.getName().startsWith(".");
+        }
+
+        /** Whether it is {@code _SUCCESS}, or anything that an input format would read. */
+        boolean isOutput() {
+            return !isHidden() || path.getName().equals(BucketLayout.SUCCESS);
+        }
+    }
 
     Directories(Path any, Configuration conf) throws IOException {
         FileSystem named = any.getFileSystem(conf);
@@ -100,6 +112,32 @@ final class Directories {
         }
     }
 
+    /** A file at any depth below a directory, and if possible one that an input format would read. */
+    Optional<Path> anyFile(Path directory) throws IOException {
+        List<Child> children = new ArrayList<>(list(directory));
+        children.sort(Comparator.comparing(Child::isHidden));
+        for (Child child : children) {
+            Optional<Path> file =
+                    child.directory() && !isLink(child.path()) ? anyFile(child.path()) : Optional.of(child.path());
+            if (file.isPresent()) {
+                return file;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty if there is no such file. That of a link is its own. */
+    OptionalLong length(Path file) throws IOException {
+        if (!exists(file)) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(
+                local
+                        ? Files.readAttributes(onDisk(file), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                                .size()
+                        : files.getFileStatus(file).getLen());
+    }
+
     void make(Path directory) throws IOException {
         if (local && !Files.isDirectory(onDisk(directory))) {
             make(directory.getParent());
@@ -122,14 +160,26 @@ final class Directories {
             Files.move(onDisk(from), onDisk(to), StandardCopyOption.ATOMIC_MOVE);
         } else {
             FileUtil.rename(files, from, to, option);
+            if (!exists(to) && exists(from)) {
+                throw new IOException("The file system has accepted the rename of " + from + ", but not done it.");
+            }
         }
     }
 
     /**
      * Moves what is in one directory into another, where it replaces files of the same names. Each file is in one of the
-     * two at any time, so this may be interrupted and repeated, or run twice at once.
+     * two at any time, so this may be interrupted and repeated, or run twice at once. It returns only if no file is left,
+     * so the caller may delete the first.
      */
     void merge(Path from, Path into) throws IOException {
+        moveChildren(from, into);
+        Optional<Path> left = anyFile(from);
+        if (left.isPresent()) {
+            throw new IOException(left.get() + " is still there after it was moved to " + into + ".");
+        }
+    }
+
+    private void moveChildren(Path from, Path into) throws IOException {
         List<Child> children = new ArrayList<>(list(from));
         children.sort(Comparator.comparing(child -> child.path().getName().equals(BucketLayout.SUCCESS)));
         for (Child child : children) {
@@ -138,7 +188,7 @@ final class Directories {
                 delete(target);
             }
             if (child.directory() && exists(target)) {
-                merge(child.path(), target);
+                moveChildren(child.path(), target);
             } else {
                 rename(child.path(), target, child.directory() ? Options.Rename.NONE : Options.Rename.OVERWRITE);
             }
@@ -150,8 +200,20 @@ final class Directories {
 
     /** Deletes a file or tree, if it exists. */
     void delete(Path path) throws IOException {
-        if (exists(path) && !files.delete(path, true) && exists(path)) {
-            throw new IOException(path + " cannot be deleted.");
+        if (exists(path)) {
+            files.delete(path, true);
+            if (exists(path)) {
+                throw new IOException(path + " cannot be deleted.");
+            }
+        }
+    }
+
+    /** Returns false if the directory has any content. */
+    boolean deleteIfEmpty(Path directory) throws IOException {
+        try {
+            return local ? Files.deleteIfExists(onDisk(directory)) : files.delete(directory, false);
+        } catch (DirectoryNotEmptyException | PathIsNotEmptyDirectoryException e) {
+            return false;
         }
     }
 
@@ -260,10 +322,26 @@ final class Directories {
                         .equals(UserGroupInformation.getCurrentUser().getShortUserName());
     }
 
-    /** Whether a directory has {@code _SUCCESS}, or anything that an input format would read. */
     boolean holdsOutput(Path directory) throws IOException {
+        return list(directory).stream().anyMatch(Child::isOutput);
+    }
+
+    /** A file of output directly in a directory. Its subdirectories may well be the outputs of other jobs. */
+    Optional<Path> outputFileIn(Path directory) throws IOException {
         return list(directory).stream()
-                .map(child -> child.path().getName())
-                .anyMatch(name -> name.equals(BucketLayout.SUCCESS) || !(name.startsWith("_") || name.startsWith(".")));
+                .filter(child -> child.isOutput() && !child.directory())
+                .map(Child::path)
+                .findFirst();
+    }
+
+    /** Output that a {@link #merge} would replace, or mix with that of the same name. */
+    Optional<Path> clash(Path from, Path into) throws IOException {
+        for (Child child : list(from)) {
+            Path target = child(into, child.path().getName());
+            if (child.isOutput() && exists(target)) {
+                return Optional.of(target);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -11,7 +11,7 @@ import org.apache.hadoop.fs.Path;
 
 /**
  * The steps of a {@link FormatSink}. No client has staged its job, so the reservation makes the {@link Notes} beside the
- * output, and the cleaning removes them.
+ * output, and the cleaning removes them. The evidence for each step is that of the {@link OutputSteps}.
  */
 final class FormatSteps implements Committer {
     private static final long FIRST_CALL = 1;
@@ -73,6 +73,8 @@ final class FormatSteps implements Committer {
     public void publish(String prepared) throws IOException {
         if (notes.has(Notes.PLAN) || (!prepared.isEmpty() && !files.exists(destination))) {
             steps().publish(prepared);
+        } else if (!prepared.isEmpty() && !CommitPlan.isInBucket(destination)) {
+            Place.of(destination, job, staged.conf()).publish(prepared); // missing notes do not show that it was done
         }
     }
 

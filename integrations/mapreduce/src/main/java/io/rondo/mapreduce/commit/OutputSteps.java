@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Rondo's four steps for a Hadoop job. {@code commitJob} runs before the decision, so that its failure fails the job. A
  * hidden job is then published; any other has shown its output by then, as it does in Hadoop.
+ *
+ * <p>Each {@link Place} names the evidence for its steps. For the job's own committer there is none but that its method
+ * has returned, which a note records.
  */
 final class OutputSteps implements Committer {
     private static final Logger LOG = LoggerFactory.getLogger(OutputSteps.class);
@@ -87,15 +90,22 @@ final class OutputSteps implements Committer {
         if (plan.destination().isEmpty()) {
             return;
         }
-        JobConf conf = staged.conf();
         Path destination = plan.destination().get();
+        Optional<String> refusal = new Directories(destination, staged.conf()).holdsOutput(destination)
+                ? refusalOfDirectory()
+                : Optional.empty();
+        if (refusal.isPresent()) {
+            throw new IllegalPlan(refusal.get() + ", and nothing in it was touched. Choose another, or remove it.");
+        }
+    }
+
+    private Optional<String> refusalOfDirectory() throws IOException, InterruptedException {
         try {
-            if (new Directories(destination, conf).holdsOutput(destination)) {
-                Committers.checkOutputSpecs(conf, staged.id());
-            }
+            Committers.checkOutputSpecs(staged.conf(), staged.id());
+            return Optional.empty();
         } catch (org.apache.hadoop.mapred.FileAlreadyExistsException
                 | org.apache.hadoop.fs.FileAlreadyExistsException e) {
-            throw new IllegalPlan(e.getMessage() + ", and nothing in it was touched. Choose another, or remove it.");
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -127,7 +137,16 @@ final class OutputSteps implements Committer {
         try {
             List<String> withFiles =
                     written.stream().filter(receipt -> !receipt.isEmpty()).toList();
-            return place.orElseThrow().prepare(withFiles, staged.conf(), plan, notes, committer());
+            String prepared = place.orElseThrow().prepare(withFiles, staged.conf(), plan, notes, committer());
+            Optional<Path> other =
+                    prepared.isEmpty() ? Optional.empty() : place.get().otherOutput();
+            if (other.isPresent() && refusalOfDirectory().isPresent()) {
+                throw new IllegalPlan(other.get() + " has appeared while the job ran, so the job's files are not"
+                        + " published. Remove it, or choose another output. If the job's tasks write it without"
+                        + " Hadoop's FileSystem, let them write to getWorkOutputPath, or set"
+                        + " mapreduce.rondo.output-in-place=true.");
+            }
+            return prepared;
         } finally {
             cleanIfLate();
         }

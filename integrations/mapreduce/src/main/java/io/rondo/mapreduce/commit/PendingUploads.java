@@ -16,6 +16,7 @@ import java.io.InterruptedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,8 +58,10 @@ final class PendingUploads implements Place {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final String HOLDER = "holder";
     private static final String KEYS = "keys-";
+    private static final String FILES = "files-";
 
     private final BucketStorage bucket;
+    private final Configuration conf;
     private final Path destination;
     private final String job;
     private final String inside;
@@ -79,6 +82,7 @@ final class PendingUploads implements Place {
         URI uri = destination.toUri();
         String directory = uri.getScheme() + "://" + uri.getAuthority() + uri.getPath();
         this.bucket = JobFileSystems.bucket(directory, conf);
+        this.conf = conf;
         this.destination = destination;
         this.job = job;
         this.inside = BucketLayout.prefix(bucket, directory);
@@ -89,6 +93,7 @@ final class PendingUploads implements Place {
         return bucket.get(uri).map(BucketStorage.Content::bytes);
     }
 
+    /** Evidence: the reservation and its copy are read back, and no other job has one. */
     @Override
     public void claim(JobID id) throws IOException {
         String reservation = inside + BucketLayout.RESERVATION;
@@ -98,11 +103,28 @@ final class PendingUploads implements Place {
         }
         requireOurs(read(reservation));
         bucket.put(hidden + HOLDER, claim); // before the listing, so that of two jobs at least one sees the other
+        Optional<byte[]> other = otherHolder();
+        if (other.isPresent()) {
+            requireOurs(other);
+        }
+        requireHeld();
+    }
+
+    private Optional<byte[]> otherHolder() throws IOException {
         for (Storage.Entry object : bucket.listTree(inside + BucketLayout.HIDDEN)) {
             Optional<byte[]> holder = object.uri().endsWith("/" + HOLDER) ? read(object.uri()) : Optional.empty();
-            if (holder.isPresent()) {
-                requireOurs(holder);
+            if (holder.isPresent() && !Place.isClaimOf(job, holder)) {
+                return holder;
             }
+        }
+        return Optional.empty();
+    }
+
+    /** Writes a small object, and reads it back. */
+    private void store(String uri, byte[] content) throws IOException {
+        bucket.put(uri, content);
+        if (!Arrays.equals(read(uri).orElse(null), content)) {
+            throw new IOException("The bucket has accepted " + uri + ", but does not have it.");
         }
     }
 
@@ -161,18 +183,18 @@ final class PendingUploads implements Place {
                 return "";
             }
             announced = true;
-            bucket.put(hidden + KEYS + attempt, Wire.of(Keys.class).encode(new Keys(List.copyOf(files.keySet()))));
+            store(hidden + KEYS + attempt, Wire.of(Keys.class).encode(new Keys(List.copyOf(files.keySet()))));
             requireHeld();
             List<PendingObject> objects = new ArrayList<>();
             for (Map.Entry<String, java.nio.file.Path> file : files.entrySet()) {
                 objects.add(upload(file.getValue(), file.getKey(), progress));
             }
-            bucket.put(hidden + receipt(), Wire.of(Manifest.class).encode(new Manifest(objects, false, List.of())));
+            store(hidden + receipt(), Wire.of(Manifest.class).encode(new Manifest(objects, false, List.of())));
             return receipt();
         }
 
         private String receipt() {
-            return "files-" + attempt;
+            return FILES + attempt;
         }
 
         /** By their URIs in the bucket. */
@@ -223,6 +245,7 @@ final class PendingUploads implements Place {
                 .decode(read(hidden + name).orElseThrow(() -> new FileNotFoundException(hidden + name + " is gone.")));
     }
 
+    /** Evidence: the bucket lists the parts of each upload as they were sent, and the plan is read back. */
     @Override
     public String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
             throws IOException {
@@ -241,10 +264,14 @@ final class PendingUploads implements Place {
         });
         String receipt = "plan-" + UUID.randomUUID();
         boolean marks = conf.getBoolean(FileOutputCommitter.SUCCESSFUL_JOB_OUTPUT_DIR_MARKER, true);
-        bucket.put(
-                hidden + receipt, Wire.of(Manifest.class).encode(new Manifest(objects, marks, List.copyOf(replaced))));
+        store(hidden + receipt, Wire.of(Manifest.class).encode(new Manifest(objects, marks, List.copyOf(replaced))));
         requireHeld();
         return receipt;
+    }
+
+    @Override
+    public Optional<Path> otherOutput() throws IOException {
+        return new Directories(destination, conf).outputFileIn(destination);
     }
 
     /** Names what is at an upload's key, if that has the upload's length. */
@@ -254,24 +281,32 @@ final class PendingUploads implements Place {
                 .map(present -> object.uri() + " " + present.identity() + " " + present.modifiedMillis());
     }
 
+    /**
+     * Evidence: each key has an object of its upload's length, which is not the one that was there before, and only then
+     * is {@code _SUCCESS} written and read back. An old object goes only by the completion of its successor.
+     */
     @Override
     public void publish(String prepared) throws IOException {
         Manifest plan = manifest(prepared);
         Set<String> replaced = Set.copyOf(plan.replaced());
         forEach(plan.objects(), object -> {
-            if (!bucket.complete(object.id(), object.parts())
-                    && version(object)
-                            .filter(present -> !replaced.contains(present))
-                            .isEmpty()) {
+            boolean accepted = bucket.complete(object.id(), object.parts());
+            Optional<String> present = version(object);
+            if (present.isPresent() && !replaced.contains(present.get())) {
+                return;
+            } else if (bucket.partsOf(object.id()).isPresent()) {
+                throw new IOException("The bucket has not completed the upload of " + object.uri() + ".");
+            } else if (!accepted || present.isEmpty()) { // else it has the old one's content, and its second
                 throw new FileNotFoundException(
                         object.uri() + " is lost: its upload was aborted, or the object deleted.");
             }
         });
         if (plan.marksSuccess() && isHeld()) { // a late call must not mark what is there now
-            bucket.put(inside + BucketLayout.SUCCESS, new byte[0]);
+            store(inside + BucketLayout.SUCCESS, new byte[0]);
         }
     }
 
+    /** Evidence: the aborted uploads are gone before the lists of them are deleted, and so are those in the end. */
     @Override
     public void clean() throws IOException {
         bucket.delete(List.of(hidden + HOLDER)); // from now on attempts abort their own uploads
@@ -283,19 +318,47 @@ final class PendingUploads implements Place {
                 uri -> read(uri)
                         .ifPresent(keys ->
                                 uris.addAll(Wire.of(Keys.class).decode(keys).uris())));
-        List<Upload> uploads = uris.isEmpty() ? List.of() : bucket.uploadsIn(inside);
-        // Asked after the listing: the next job's uploads have the same keys, but begin after the release.
-        boolean reserved = Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION));
-        if (reserved) {
-            forEach(
-                    uploads.stream()
-                            .filter(upload -> uris.contains(upload.uri()))
-                            .toList(),
-                    bucket::abort);
-        }
+        List<Upload> uploads = uris.isEmpty()
+                ? List.of()
+                : bucket.uploadsIn(inside).stream()
+                        .filter(upload -> uris.contains(upload.uri()))
+                        .toList();
+        // Asked after the listing: the next job's uploads have the same keys, but begin after its claim.
+        boolean allOurs = uploads.isEmpty()
+                || isReserved()
+                || (read(inside + BucketLayout.RESERVATION).isEmpty()
+                        && otherHolder().isEmpty());
+        forEach(allOurs ? uploads : handedOver(own), this::abort);
         bucket.delete(own);
-        if (reserved && Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION))) {
+        if (isReserved()) {
             bucket.delete(List.of(inside + BucketLayout.RESERVATION));
+        }
+        if (isReserved()
+                || isHeld()
+                || (!own.isEmpty() && !bucket.listTree(hidden).isEmpty())) {
+            throw new IOException("The job's objects in " + inside + BucketLayout.HIDDEN + " are not all deleted yet.");
+        }
+    }
+
+    private boolean isReserved() throws IOException {
+        return Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION));
+    }
+
+    /** The uploads that are known by their ids, from the attempts' manifests among these objects. */
+    private List<Upload> handedOver(List<String> own) throws IOException {
+        Set<Upload> uploads = ConcurrentHashMap.newKeySet();
+        forEach(
+                own.stream().filter(uri -> uri.startsWith(hidden + FILES)).toList(),
+                uri -> read(uri)
+                        .map(bytes -> Wire.of(Manifest.class).decode(bytes))
+                        .ifPresent(manifest -> manifest.objects().forEach(object -> uploads.add(object.id()))));
+        return List.copyOf(uploads);
+    }
+
+    private void abort(Upload upload) throws IOException {
+        bucket.abort(upload);
+        if (bucket.partsOf(upload).isPresent()) {
+            throw new IOException("The bucket has not aborted the upload of " + upload.uri() + ".");
         }
     }
 

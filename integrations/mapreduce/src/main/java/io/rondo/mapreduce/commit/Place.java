@@ -41,6 +41,9 @@ interface Place {
     String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
             throws Exception;
 
+    /** What is in the directory that the prepared files would replace, or be mixed with. */
+    Optional<Path> otherOutput() throws IOException;
+
     /** Throws {@link FileNotFoundException} if somebody has removed the prepared files. */
     void publish(String prepared) throws IOException;
 

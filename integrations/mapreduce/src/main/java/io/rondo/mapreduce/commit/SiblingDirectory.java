@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
@@ -23,10 +24,11 @@ import org.apache.hadoop.security.AccessControlException;
  *
  * <pre>
  * .NAME.rondo-reserved/owner    names the job that may write NAME, as for any job of Rondo
- * .NAME.rondo-JOB-work/         the output directory as tasks and the committer see it
+ * .NAME.rondo-JOB-work/         the committer's output directory, to which tasks are {@link Redirect redirected}
  *     _temporary/N/TASK/        what attempt number N has handed over
  * .NAME.rondo-JOB/open/         takes the work directory as ready/, after commitJob, and is then renamed to closed/
  * .NAME.rondo-JOB/closed/ready/ renamed to NAME
+ * .NAME.rondo-JOB/closed/adding/ the same, while its files are moved into a NAME that cannot be set aside
  * .NAME.rondo-JOB/aside/        a NAME that existed, while the files are moved into it
  * </pre>
  *
@@ -35,6 +37,7 @@ import org.apache.hadoop.security.AccessControlException;
  */
 final class SiblingDirectory implements Place {
     private static final String READY = "ready";
+    private static final String ADDING = "adding";
     private static final String ASIDE = "aside";
     private static final String OWNER = "owner";
 
@@ -48,6 +51,25 @@ final class SiblingDirectory implements Place {
     private final Path control;
     private final Path open;
     private final Path closed;
+
+    /**
+     * The receipt of prepare. One that an earlier release has stored has only the first word.
+     *
+     * @param alone whether the destination had no output, so that any which is there later is somebody else's
+     * @param sample the path within the output of one prepared file, which has this length; empty if there is none
+     */
+    private record Prepared(boolean alone, long length, String sample) {
+        static Prepared parse(String receipt) {
+            String[] words = receipt.split(" ", 4);
+            return words.length == 1
+                    ? new Prepared(false, 0, "")
+                    : new Prepared(Boolean.parseBoolean(words[1]), Long.parseLong(words[2]), words[3]);
+        }
+
+        String receipt() {
+            return READY + " " + alone + " " + length + " " + sample;
+        }
+    }
 
     SiblingDirectory(Path destination, String job, Configuration conf) throws IOException {
         this.files = new Directories(destination, conf);
@@ -67,6 +89,7 @@ final class SiblingDirectory implements Place {
         return Directories.child(destination.getParent(), HiddenNames.beside(destination.getName()) + suffix);
     }
 
+    /** Evidence: the reservation is read back, and names this job. */
     @Override
     public void claim(JobID id) throws IOException {
         if (!files.exists(reserved)) {
@@ -91,6 +114,7 @@ final class SiblingDirectory implements Place {
         if (!files.exists(closed)) {
             files.make(open);
             files.make(work);
+            requireOpen();
         }
     }
 
@@ -115,6 +139,12 @@ final class SiblingDirectory implements Place {
             public void written() throws IOException {
                 requireOpen();
                 Path own = FileOutputCommitter.getTaskAttemptPath(Committers.context(conf, attempt), work);
+                Path stray = FileOutputCommitter.getTaskAttemptPath(Committers.context(conf, attempt), destination);
+                if (files.exists(stray)) { // written past the Redirect, to a work path made from the real directory
+                    files.make(own);
+                    files.merge(stray, own);
+                    removeEmpty(stray);
+                }
                 hasFiles |= files.exists(own);
                 files.syncTree(own);
             }
@@ -140,6 +170,15 @@ final class SiblingDirectory implements Place {
         };
     }
 
+    /** Removes a directory without files, and its ancestors within the destination for as long as they are empty. */
+    private void removeEmpty(Path directory) throws IOException {
+        files.delete(directory);
+        Path above = directory.getParent();
+        while (above.depth() > destination.depth() && files.deleteIfEmpty(above)) {
+            above = above.getParent();
+        }
+    }
+
     private void requireOpen() throws IOException {
         if (!files.exists(open)) {
             throw new IOException(open + " is not there. Either the job is over, or this machine does not see the"
@@ -147,6 +186,7 @@ final class SiblingDirectory implements Place {
         }
     }
 
+    /** Evidence: each chosen attempt's directory is found, no file is left in it, and the whole is found as ready. */
     @Override
     public String prepare(List<String> written, JobConf conf, CommitPlan plan, Notes notes, JobCommitter committer)
             throws Exception {
@@ -169,12 +209,28 @@ final class SiblingDirectory implements Place {
             files.move(open, closed);
         }
         Path ready = new Path(closed, READY);
+        if (!files.exists(ready)) {
+            throw new IOException("The job's files, in " + ready + ", are gone.");
+        }
         files.delete(new Path(ready, FileOutputCommitter.PENDING_DIR_NAME)); // of attempts that still ran
         files.syncTree(ready);
         if (files.isFile(destination)) {
             throw new IllegalPlan("The output " + destination + " is a file. Choose another, or remove it.");
         }
-        return READY;
+        boolean alone = otherOutput().isEmpty();
+        Optional<Path> sample = files.anyFile(ready);
+        if (sample.isEmpty()) {
+            return new Prepared(alone, 0, "").receipt();
+        }
+        String within =
+                sample.get().toUri().getPath().substring(ready.toUri().getPath().length() + 1);
+        return new Prepared(alone, files.length(sample.get()).orElse(0), within).receipt();
+    }
+
+    @Override
+    public Optional<Path> otherOutput() throws IOException {
+        Optional<Path> file = files.outputFileIn(destination);
+        return file.isPresent() ? file : files.clash(new Path(closed, READY), destination);
     }
 
     /** Puts the chosen attempts' files where {@code commitTask} would have put them, and as far as is safe beyond. */
@@ -208,29 +264,58 @@ final class SiblingDirectory implements Place {
         }
     }
 
+    /**
+     * Evidence: no prepared file is left, the destination is there, and it has the sample. An old file goes only by the
+     * rename of a new one to its name.
+     */
     @Override
-    public void publish(String prepared) throws IOException {
+    public void publish(String receipt) throws IOException {
+        Prepared prepared = Prepared.parse(receipt);
         Path ready = new Path(closed, READY);
+        Path adding = new Path(closed, ADDING);
         Path aside = new Path(control, ASIDE);
-        if (!files.exists(closed) && !files.exists(destination)) {
-            throw new FileNotFoundException("The job's files, in " + ready + ", are gone.");
-        }
         if (!files.exists(aside) && files.exists(ready)) {
             if (files.isFile(destination)) {
                 throw new IOException("A file has taken the place of " + destination + ". Move that away.");
             }
-            boolean adding = files.exists(destination);
-            if (adding && holdsAnotherJob(destination)) {
-                files.merge(ready, destination);
-                files.delete(ready);
-            } else {
-                files.move(adding ? destination : ready, adding ? aside : destination);
+            if (prepared.alone) {
+                refuse(otherOutput());
             }
+            if (!files.exists(destination)) {
+                files.move(ready, destination);
+            } else if (holdsAnotherJob(destination)) {
+                files.move(ready, adding);
+            } else {
+                files.move(destination, aside);
+            }
+        }
+        if (files.exists(adding)) {
+            files.merge(adding, destination);
+            files.delete(adding);
         }
         if (files.exists(aside)) {
             files.merge(ready, aside);
             files.delete(ready);
             putBack(aside);
+        }
+        if (files.exists(ready)) {
+            throw new IOException(ready + " is still there after it was renamed to " + destination + ".");
+        } else if (!files.exists(destination) || !hasSample(prepared)) {
+            throw new FileNotFoundException(
+                    "The job's files are gone: they are neither in " + ready + " nor in " + destination + ".");
+        }
+    }
+
+    private boolean hasSample(Prepared prepared) throws IOException {
+        return prepared.sample.isEmpty()
+                || files.length(Directories.child(destination, prepared.sample))
+                        .equals(OptionalLong.of(prepared.length));
+    }
+
+    private void refuse(Optional<Path> other) throws IOException {
+        if (other.isPresent()) {
+            throw new IOException(other.get() + " has appeared where the job's output belongs, which waits in "
+                    + control + ". Move " + destination + " away.");
         }
     }
 
@@ -252,6 +337,7 @@ final class SiblingDirectory implements Place {
 
     private void putBack(Path aside) throws IOException {
         if (files.exists(destination)) { // as when the program of a dead run is started again
+            refuse(files.clash(aside, destination));
             files.merge(aside, destination);
             files.delete(aside);
         } else {
@@ -259,6 +345,7 @@ final class SiblingDirectory implements Place {
         }
     }
 
+    /** Evidence: each directory is looked for after its deletion. One that was set aside is put back first. */
     @Override
     public void clean() throws IOException {
         Path ended = control.suffix("-ended");

@@ -9,12 +9,15 @@ import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.BucketStorage;
 import io.rondo.testing.s3.Endpoint;
+import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Reply;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +36,69 @@ class PendingUploadsTest {
             try (settings) {
                 commitTwice(server, server.newBucket());
                 loseUploadOverOldObject(server.newBucket());
+                cleanWithoutReservation(server, server.newBucket());
             }
         }
+    }
+
+    private void cleanWithoutReservation(ObjectServer server, String bucket) throws Exception {
+        StruckJob job = new StruckJob(directory, new Path("s3a://" + bucket + "/out"), conf -> {});
+        job.step().reserve();
+        job.attempt(0, 0);
+        assertEquals(2, server.pendingUploads(bucket).size());
+        server.delete(bucket, "out/" + BucketLayout.RESERVATION);
+        job.step().clean(Optional.empty());
+
+        assertEquals(List.of(), server.pendingUploads(bucket));
+        assertEquals(List.of(), server.keys(bucket));
+    }
+
+    @Test
+    void aChangeThatIsAnsweredWithAnEmpty200IsNotTakenForDone() throws Exception {
+        try (ObjectServer server = new ObjectServer(ObjectServer.Kind.MINIO);
+                FaultyProxy proxy = new FaultyProxy(server)) {
+            Endpoint.Restore settings = proxy.useInThisJvm();
+            try (settings) {
+                int change = 1;
+                while (commitDespite(change, server, proxy)) {
+                    change++;
+                }
+                assertTrue(change > 5, "only " + change + " changes");
+            }
+        }
+    }
+
+    /** Returns false if the commit has fewer changes. */
+    private boolean commitDespite(int change, ObjectServer server, FaultyProxy proxy) throws Exception {
+        String bucket = server.newBucket("-relayed"); // Hadoop caches file systems by the name
+        StruckJob job = new StruckJob(directory, new Path("s3a://" + bucket + "/out"), conf -> {});
+        proxy.reset();
+        FaultyProxy.Rule rule = proxy.on(request -> request.operation().matches("(Put|Complete|Abort|Delete).*"))
+                .nth(change)
+                .answer(Reply.xml(200, ""));
+        CommitEvidenceTest.repeatedIfItFails(() -> {
+            job.step().reserve();
+            return null;
+        });
+        AtomicInteger attempts = new AtomicInteger();
+        String written = CommitEvidenceTest.repeatedIfItFails(() -> job.attempt(0, attempts.getAndIncrement()));
+        int chosen = attempts.get() - 1;
+        CommitEvidenceTest.repeatedIfItFails(() -> job.attempt(0, attempts.getAndIncrement()));
+        String receipt = CommitEvidenceTest.repeatedIfItFails(() -> job.step().prepare(List.of(written)));
+        CommitEvidenceTest.repeatedIfItFails(() -> {
+            job.step().publish(receipt);
+            return null;
+        });
+        CommitEvidenceTest.repeatedIfItFails(() -> {
+            job.step().clean(Optional.of(receipt));
+            return null;
+        });
+
+        String when = "change " + change;
+        assertEquals(List.of("out/_SUCCESS", "out/part-0", "out/sub/0-" + chosen), server.keys(bucket), when);
+        assertEquals("attempt " + chosen, server.text(bucket, "out/part-0"), when);
+        assertEquals(List.of(), server.pendingUploads(bucket), when);
+        return rule.hits() > 0;
     }
 
     private void loseUploadOverOldObject(String name) throws Exception {

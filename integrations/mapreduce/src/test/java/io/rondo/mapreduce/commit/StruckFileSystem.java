@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import java.util.function.BooleanSupplier;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
@@ -14,6 +15,9 @@ import org.apache.hadoop.fs.permission.FsPermission;
 /** Local files under the scheme {@code struck}, with the renames of HDFS. A test strikes before each change. */
 public final class StruckFileSystem extends RawLocalFileSystem {
     static final ThreadLocal<Runnable> BEFORE_CHANGE = ThreadLocal.withInitial(() -> () -> {});
+
+    /** Whether to report success for a rename or deletion, and not do it. */
+    static final ThreadLocal<BooleanSupplier> PRETENDS = ThreadLocal.withInitial(() -> () -> false);
 
     static Path of(java.nio.file.Path file) {
         return new Path("struck", null, file.toString());
@@ -63,7 +67,7 @@ public final class StruckFileSystem extends RawLocalFileSystem {
     @Override
     public boolean rename(Path from, Path to) {
         BEFORE_CHANGE.get().run();
-        return pathToFile(from).renameTo(pathToFile(to));
+        return PRETENDS.get().getAsBoolean() || pathToFile(from).renameTo(pathToFile(to));
     }
 
     @Override
@@ -73,12 +77,14 @@ public final class StruckFileSystem extends RawLocalFileSystem {
         if (options[0] == Options.Rename.NONE && exists(to)) {
             throw new org.apache.hadoop.fs.FileAlreadyExistsException(to.toString());
         }
-        Files.move(pathToFile(from).toPath(), pathToFile(to).toPath(), StandardCopyOption.ATOMIC_MOVE);
+        if (!PRETENDS.get().getAsBoolean()) {
+            Files.move(pathToFile(from).toPath(), pathToFile(to).toPath(), StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     @Override
     public boolean delete(Path path, boolean recursive) throws IOException {
         BEFORE_CHANGE.get().run();
-        return super.delete(path, recursive);
+        return PRETENDS.get().getAsBoolean() || super.delete(path, recursive);
     }
 }
