@@ -35,11 +35,11 @@ public final class SharedStatics {
     private static final Pattern UNREPEATABLE = Pattern.compile(
             "java\\..*\\.(currentTimeMillis|nanoTime|now|random|randomUUID|createTemp\\w+|Random\\.next\\w+)");
 
-    private static final Pattern IMMUTABLE =
-            Pattern.compile("java\\.lang\\.(String|Boolean|Character|Byte|Short|Integer"
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "java\\.lang\\.(String|Boolean|Character|Byte|Short|Integer"
                     + "|Long|Float|Double|Class|Object|ThreadLocal)|java\\.(math|time|nio\\.charset|nio\\.file)\\..*"
                     + "|java\\.io\\.File|java\\.net\\.URI|java\\.util\\.(Locale|UUID|regex\\.Pattern)|.*\\.(Logger|Log)"
-                    + "|org\\.apache\\.hadoop\\.(fs\\.Path|io\\.NullWritable)|org\\.apache\\.avro\\.Schema");
+                    + "|org\\.apache\\.hadoop\\.(fs\\.Path|io\\.NullWritable)|org\\.apache\\.(avro\\.Schema|commons\\.cli\\.Option)");
 
     private final ProgramCode code;
     private final CallGraph graph;

@@ -5,6 +5,7 @@ import io.rondo.engine.connector.Connectors;
 import io.rondo.engine.hadoop.DirectWrites;
 import io.rondo.engine.hadoop.ProgramCode;
 import io.rondo.engine.hadoop.SharedStatics;
+import io.rondo.engine.loading.Organisations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -35,7 +38,8 @@ final class JobNeeds {
     /** Called on the thread that submits the job. */
     JobNeeds(Configuration conf, ClassLoader job) {
         this.conf = conf;
-        this.code = new ProgramCode(job, words(conf), driverFrames());
+        Set<String> words = words(conf);
+        this.code = new ProgramCode(job, words, driverFrames(words));
     }
 
     /**
@@ -96,12 +100,21 @@ final class JobNeeds {
         return words;
     }
 
-    /** Of all threads but the engine's, which are daemons: {@code JobControl} submits on a thread of its own. */
-    private static List<StackTraceElement> driverFrames() {
+    /**
+     * The frames of this thread and of any that runs a main method, since {@code JobControl} submits on a thread of its
+     * own. Other threads may belong to servers in the same process, so only their frames in the job's packages count.
+     */
+    private static List<StackTraceElement> driverFrames(Set<String> words) {
+        Set<String> organisations = words.stream().map(Organisations::of).collect(Collectors.toSet());
         List<StackTraceElement> frames = new ArrayList<>();
         Thread.getAllStackTraces().forEach((thread, stack) -> {
-            if (!thread.isDaemon() || thread == Thread.currentThread()) {
+            if (thread == Thread.currentThread()
+                    || Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("main"))) {
                 frames.addAll(List.of(stack));
+            } else if (!thread.isDaemon()) { // those of tasks are daemons
+                Stream.of(stack)
+                        .filter(frame -> organisations.contains(Organisations.of(frame.getClassName())))
+                        .forEach(frames::add);
             }
         });
         return frames;
