@@ -78,7 +78,8 @@ final class TlsQuorumPeer extends QuorumPeer {
         settings.setProperty("sslQuorumReloadCertFiles", "true");
 
         ZooKeeperTls.configure("zookeeper.ssl.quorum.", bundle, System::setProperty);
-        // A caller is known by its authority. Its address would have to be in its certificate, which may have only names.
+        // A caller is known by its authority. Its address would have to be in its certificate, which may have only
+        // names.
         System.setProperty("zookeeper.ssl.quorum.clientHostnameVerification", "false");
         System.setProperty("zookeeper.authProvider.x509", ClientCertificates.class.getName());
         System.setProperty("zookeeper.authProvider.digest", DigestWithAllRights.class.getName());

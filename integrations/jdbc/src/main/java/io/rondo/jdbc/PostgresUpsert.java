@@ -59,7 +59,8 @@ final class PostgresUpsert {
     private boolean namesKey(String violation) {
         Matcher columns = VIOLATED_COLUMNS.matcher(violation);
         return columns.find()
-                && names(List.of(columns.group(1).split(", "))).equals(names(load.change().key()));
+                && names(List.of(columns.group(1).split(", ")))
+                        .equals(names(load.change().key()));
     }
 
     private static Set<String> names(List<String> columns) {
