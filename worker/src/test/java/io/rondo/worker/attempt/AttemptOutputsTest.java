@@ -100,6 +100,7 @@ class AttemptOutputsTest {
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
                 StageGraph.of(plan, sizes),
                 submission,
+                false,
                 null,
                 storages,
                 directory);

@@ -1,6 +1,7 @@
 package io.rondo.engine.planner;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.storage.LocalStorage;
 import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.Storage;
 import java.io.IOException;
@@ -25,7 +26,8 @@ public record ReplacedInput(String uri, String commit) {
 
     /** Throws USER {@code input-changed} if a job has committed to it since. For the job that has reserved it. */
     public void requireUnchanged(Storage storage) throws IOException {
-        if (!commit.equals(asItIs(storage, uri).commit())) {
+        String now = asItIs(storage, uri).commit();
+        if (!commit.equals(now) && !(storage instanceof LocalStorage && LocalStorage.isUnchanged(commit, now))) {
             throw RondoException.user(
                     "input-changed",
                     "Another job has written to " + PositionDirectory.readable(uri) + " since this one listed it, and"

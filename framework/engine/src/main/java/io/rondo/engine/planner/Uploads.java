@@ -5,6 +5,7 @@ import io.rondo.plan.storage.Storage.Entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells which files of an incremental input may still be growing, by their names and their ages. */
 final class Uploads {
@@ -31,15 +32,16 @@ final class Uploads {
 
     /** @param paths as the program gives them; one that ends in such a suffix asks for these files */
     Uploads(List<String> paths, Duration minAge, Instant now) {
-        List<String> asked = paths.stream()
-                .flatMap(path -> GlobPattern.parts(path).stream())
-                .flatMap(path -> GlobPattern.alternatives(path).stream())
-                .toList();
         this.suffixes = SUFFIXES.stream()
-                .filter(suffix -> asked.stream().noneMatch(path -> endsWith(path, suffix)))
+                .filter(suffix -> paths.stream().noneMatch(path -> asksFor(path, suffix)))
                 .toList();
         this.minAge = minAge;
         this.now = now;
+    }
+
+    /** A path may be a list, and have alternatives in braces. */
+    private static boolean asksFor(String path, String suffix) {
+        return Stream.of(path.split("[,}]")).anyMatch(piece -> endsWith(piece, suffix));
     }
 
     private static boolean endsWith(String name, String suffix) {

@@ -81,6 +81,16 @@ public final class LocalStorage implements OutputStorage {
                 attributes.lastModifiedTime().toMillis());
     }
 
+    /** Whether two identities, perhaps from different hosts, are those of one file with one length and time. */
+    public static boolean isUnchanged(String listed, String found) {
+        Optional<LocalIdentity> before = LocalIdentity.parse(listed);
+        Optional<LocalIdentity> now = LocalIdentity.parse(found);
+        return before.isPresent()
+                && now.isPresent()
+                && now.get().length() == before.get().length()
+                && now.get().hasContentOf(before.get(), () -> false);
+    }
+
     private static BasicFileAttributes attributes(Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class);
     }

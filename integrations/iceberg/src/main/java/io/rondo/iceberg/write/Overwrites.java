@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.TableAddress;
 import java.util.ArrayList;
@@ -83,7 +84,9 @@ final class Overwrites {
             Table table = catalog.load(address);
             PartitionSet written = PartitionSet.create(table.specs());
             partitions.forEach(text -> written.add(spec.specId(), Partitioner.parse(text, spec)));
-            try (CloseableIterable<FileScanTask> files = table.newScan().planFiles()) {
+            try (ManifestThreads threads = new ManifestThreads();
+                    CloseableIterable<FileScanTask> files =
+                            table.newScan().planWith(threads.pool()).planFiles()) {
                 for (FileScanTask task : files) {
                     if (written.contains(task.file().specId(), task.file().partition())) {
                         found.add(spec.partitionToPath(task.file().partition()));
