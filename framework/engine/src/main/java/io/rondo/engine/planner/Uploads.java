@@ -41,7 +41,7 @@ final class Uploads {
 
     /** A path may be a list, and have alternatives in braces. */
     private static boolean asksFor(String path, String suffix) {
-        return Stream.of(path.split("[,}]")).anyMatch(piece -> endsWith(piece, suffix));
+        return Stream.of(path.split("[,}]", -1)).anyMatch(piece -> endsWith(piece, suffix));
     }
 
     private static boolean endsWith(String name, String suffix) {
