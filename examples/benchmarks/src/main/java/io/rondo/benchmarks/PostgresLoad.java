@@ -114,7 +114,7 @@ final class PostgresLoad implements AutoCloseable {
                         rows,
                         keyed ? "with" : "without"),
                 this::sumUpAndEmpty,
-                List.of(systems.rondoProgram("Rondo", LoadOrders.class, "jdbc:" + uri(), input), copy));
+                List.of(systems.rondoProgram("Rondo", LoadOrders.class, "jdbc:" + uri(), input.toString()), copy));
     }
 
     /** The checkpoint keeps one run's writes out of the next one's time. */
