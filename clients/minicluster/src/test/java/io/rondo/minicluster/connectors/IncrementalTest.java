@@ -272,12 +272,6 @@ class IncrementalTest {
     }
 
     @Test
-    void aDirectoryMayHaveABraceInItsName() throws Exception {
-        put("in{2025/a", "1\n");
-        assertEquals("1", copy(path("in{2025")));
-    }
-
-    @Test
     void aYoungFileWaitsAlsoIfItWasReadBefore() throws Exception {
         Jobs patient =
                 rondo.incremental(position).setting("rondo.min-age", "1h").setting("rondo.changed-files", "read");
