@@ -73,7 +73,7 @@
     <rondo.test.method.timeout>3 m</rondo.test.method.timeout>
 
     <archunit.version>1.4.1</archunit.version>
-    <asm.version>9.9.1</asm.version> <!-- must read the class files of the newest Java -->
+    <asm.version>9.11.1</asm.version> <!-- must read the class files of the newest Java -->
     <assertj.version>3.12.2</assertj.version>
     <avro.version>1.12.2</avro.version> <!-- Iceberg fails with Hadoop's 1.11, and Hadoop works with this -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -81,16 +81,16 @@
     <brotli.version>0.1.2</brotli.version>
     <commons-cli.version>1.9.0</commons-cli.version>
     <curator.version>5.9.0</curator.version>
-    <error-prone-annotations.version>2.50.0</error-prone-annotations.version>
+    <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <postgresql.version>42.7.15</postgresql.version>
     <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
-    <guava.version>33.6.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <hadoop-tools.version>3.4.2</hadoop-tools.version> <!-- the last Streaming and examples on Maven Central -->
     <iceberg.version>1.12.0</iceberg.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
@@ -543,6 +543,19 @@
         <groupId>org.apache.hadoop</groupId>
         <artifactId>hadoop-common</artifactId>
         <version>${hadoop.version}</version>
+        <exclusions>
+          <!-- Only the web servers of Hadoop's daemons use it, and its version there has CVE-2025-11143. -->
+          <exclusion>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Hadoop's own version lacks the fix of CVE-2026-45205. -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-configuration2</artifactId>
+        <version>2.15.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.hadoop</groupId>
@@ -640,7 +653,17 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.18.0</version>
+        <version>3.20.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>1.15.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>1.0.1</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>
@@ -655,7 +678,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>commons-codec</groupId>
@@ -665,7 +688,7 @@
       <dependency>
         <groupId>commons-logging</groupId>
         <artifactId>commons-logging</artifactId>
-        <version>1.3.0</version>
+        <version>1.3.6</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
