@@ -1,6 +1,8 @@
 package io.rondo.coordination.zookeeper;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.net.ConnectionLimits;
@@ -68,6 +70,13 @@ final class TlsQuorumPeer extends QuorumPeer {
         this.certificates = certificates;
         ((ClientCertificates) ProviderRegistry.getProvider("x509")).server = this;
         ((DigestWithAllRights) ProviderRegistry.getProvider(Credential.DIGEST)).credential = credential;
+        try { // ZooKeeper's hook for this is not public
+            Field sockets = QuorumPeer.class.getDeclaredField("x509Util");
+            sockets.setAccessible(true);
+            sockets.set(this, new FailedHandshakes.BetweenServers());
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of ZooKeeper makes its TLS sockets elsewhere", e);
+        }
     }
 
     /** Changes a server's settings, and the system properties that ZooKeeper reads. */
@@ -92,13 +101,18 @@ final class TlsQuorumPeer extends QuorumPeer {
         super.setTxnFactory(storage);
     }
 
-    /** ZooKeeper has no hook for connections before their handshake, so this one field is read by reflection. */
+    /** ZooKeeper has no hook for connections before their handshake, so a field is read by reflection. */
     @Override
     public void setSecureCnxnFactory(ServerCnxnFactory connections) {
         try {
             Field bootstrap = NettyServerCnxnFactory.class.getDeclaredField("bootstrap");
             bootstrap.setAccessible(true);
-            ((ServerBootstrap) bootstrap.get(connections)).handler(new LimitedAccepts(clients));
+            ((ServerBootstrap) bootstrap.get(connections)).handler(new ChannelInitializer<Channel>() {
+                @Override
+                protected void initChannel(Channel listener) {
+                    listener.pipeline().addLast(new FailedHandshakes(), new LimitedAccepts(clients));
+                }
+            });
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of ZooKeeper keeps its listener elsewhere", e);
         }
@@ -160,13 +174,12 @@ final class TlsQuorumPeer extends QuorumPeer {
         };
     }
 
-    /** Asking for the session would shake hands too, but hide why that has failed. */
+    /** Asking for the TLS socket does the handshake, and one that fails closes it. */
     private static boolean shakeHands(Socket socket) {
         try {
-            ((UnifiedSocket) socket).getSslSocket().startHandshake();
-            return true;
+            return !((UnifiedSocket) socket).getSslSocket().isClosed();
         } catch (IOException e) {
-            RefusalLog.refused(socket.getRemoteSocketAddress(), "Its TLS handshake has failed: " + e.getMessage());
+            FailedHandshakes.log(socket.getRemoteSocketAddress(), e);
             return false;
         }
     }
