@@ -10,6 +10,7 @@ import io.rondo.api.Text;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Reply;
 import io.rondo.testing.s3.Request;
 import io.rondo.tests.commands.Commands;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Spoils the requests of {@code bin/submit} in front of MinIO: first all in one run, and then each in a run of its own.
  * A fault that passes must not even fail the job: the exit code is 0, the output is the whole new one, and nothing else
- * is left.
+ * is left. An error that lasts fails the job, and leaves the whole old output.
  *
  * <p>{@code -Drondo.spoiled=N} limits the runs of either sort for each kind of commit. The seed chooses them.
  */
@@ -155,7 +156,28 @@ class SpoiledRepliesTest {
         outlastsEachSpoiledReply(Commit.POSITION);
     }
 
-    private static void outlastsEachSpoiledReply(Commit commit) throws Exception {
+    /** The tasks upload their files, so this is before the decision. */
+    @Test
+    void aLastingErrorLeavesTheWholeOldOutputAndTheExitCodeSaysSo() throws Exception {
+        for (Commit commit : Commit.values()) {
+            String bucket = withOldOutput(commit);
+            List<String> keys = server.keys(bucket);
+            proxy.on(request -> request.operation().equals("UploadPart")
+                            && request.key().contains("=c/"))
+                    .answer(Reply.error(403, "AccessDenied"));
+
+            Commands.run(1, line(commit, bucket));
+
+            proxy.heal();
+            assertEquals("a0 b0", lines(BucketJobs.read("s3://" + bucket + "/out")), commit.name());
+            assertEquals(keys, server.keys(bucket), commit.name());
+            assertEquals(List.of(), server.pendingUploads(bucket), commit.name());
+        }
+    }
+
+    /** Returns a new bucket, in which the next input waits. */
+    private static String withOldOutput(Commit commit) throws Exception {
+        proxy.reset();
         String bucket = server.newBucket();
         server.put(bucket, "in/0", "a0\nb0\n");
         submit(commit, bucket);
@@ -163,6 +185,11 @@ class SpoiledRepliesTest {
             server.delete(bucket, "in/0");
         }
         server.put(bucket, "in/1", "b1\nc1\n");
+        return bucket;
+    }
+
+    private static void outlastsEachSpoiledReply(Commit commit) throws Exception {
+        String bucket = withOldOutput(commit);
         Map<String, byte[]> before = new HashMap<>();
         server.keys(bucket).forEach(key -> before.put(key, server.get(bucket, key)));
 
@@ -224,10 +251,12 @@ class SpoiledRepliesTest {
 
     /** Requires the exit code 0, and returns whether there was anything to read. */
     private static boolean submit(Commit commit, String bucket) throws Exception {
+        return !Commands.run(0, line(commit, bucket)).path("nothingNew").asBoolean();
+    }
+
+    private static String line(Commit commit, String bucket) {
         String line = "submit --quiet " + commit.options + " " + jar + " " + ByLetter.class.getName() + " ROOT";
-        return !Commands.run(0, line.replace("ROOT", "s3://" + bucket))
-                .path("nothingNew")
-                .asBoolean();
+        return line.replace("ROOT", "s3://" + bucket);
     }
 
     /** What Rondo reads, what a reader that only lists finds, and all else that is in the bucket. */
