@@ -79,7 +79,7 @@ public final class Warnings {
                 throw RondoException.user(
                         ErrorCode.WARNING.text(),
                         "--fail-on-warning has stopped the job, and no output or position has changed. To accept the"
-                                + " warning, run the job once without the option. " + String.join(" ", all));
+                                + " warning, run the job without the option. " + String.join(" ", all));
             }
         }
 
