@@ -58,15 +58,17 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Of all random tests; the profile thorough lets each choose its own. -->
+    <!-- Of all random tests; if it is empty, each chooses its own. -->
     <rondo.seed>1</rondo.seed>
     <rondo.test.groups/>
+    <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
     <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
     <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
+    <rondo.test.children>-XX:TieredStopAtLevel=1</rondo.test.children>
     <rondo.test.pages/>
     <rondo.test.quiet>true</rondo.test.quiet>
     <rondo.test.seconds>600</rondo.test.seconds>
@@ -770,13 +772,19 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
-            <argLine>-Xmx1g ${rondo.test.pages} ${rondo.test.jvm}</argLine>
+            <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm}</argLine>
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
             </systemPropertyVariables>
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- Tests and the processes that they start must not find the developer's cluster, buckets or keys. -->
+              <HOME>${project.build.directory}</HOME>
+              <RONDO_USER_HOME>${project.build.directory}/.rondo</RONDO_USER_HOME>
+              <RONDO_CHILD_JAVA_OPTS>${rondo.test.children}</RONDO_CHILD_JAVA_OPTS>
+              <MAVEN_USER_HOME>${user.home}/.m2</MAVEN_USER_HOME>
             </environmentVariables>
+            <excludedEnvironmentVariables>RONDO_SETTINGS,RONDO_JAVA_OPTS,RONDO_HEAP_MB,RONDO_CLASS_ARCHIVE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,HADOOP_CONF_DIR,HADOOP_HOME,HADOOP_MAPRED_HOME,HADOOP_CLASSPATH,HADOOP_USER_NAME,SPARK_HOME,SPARK_CONF_DIR,AWS_ACCESS_KEY_ID,AWS_SECRET_ACCESS_KEY,AWS_SESSION_TOKEN,AWS_PROFILE,AWS_REGION,AWS_DEFAULT_REGION,AWS_CONFIG_FILE,AWS_SHARED_CREDENTIALS_FILE,AWS_ENDPOINT_URL,AWS_ENDPOINT_URL_S3,AWS_WEB_IDENTITY_TOKEN_FILE,AWS_CONTAINER_CREDENTIALS_FULL_URI,AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</excludedEnvironmentVariables>
             <!-- Modules are tested side by side. What a test prints is in target/surefire-reports. -->
             <redirectTestOutputToFile>${rondo.test.quiet}</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
@@ -922,9 +930,13 @@
       </properties>
     </profile>
     <profile>
-      <!-- Fresh seeds, the tests against Hadoop's own code (tag "contract"), and the longest tests ("exhaustive"). -->
+      <!--
+        What a plain build leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
+        tests ("exhaustive"), and all tests of the modules that only a profile adds, which empty rondo.test.left-out.
+      -->
       <id>thorough</id>
       <properties>
+        <rondo.test.groups>${rondo.test.left-out}</rondo.test.groups>
         <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
         <rondo.test.seconds>2400</rondo.test.seconds>
         <rondo.seed/>
@@ -1067,6 +1079,7 @@
         <rondo.test.groups>faults</rondo.test.groups>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.jvm/>
+        <rondo.test.children/>
         <rondo.test.seconds>10800</rondo.test.seconds>
         <rondo.test.method.timeout>100 m</rondo.test.method.timeout>
         <rondo.test.excludedGroups/>

@@ -12,6 +12,7 @@
   <name>rondo-distribution</name>
   <description>The archive that runs with a JRE alone.</description>
   <properties>
+    <rondo.test.left-out/>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>

@@ -232,7 +232,7 @@ make_class_archive() { # directory
     trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  if RONDO_SETTINGS='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
+  if RONDO_SETTINGS='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
     io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
     mv -f "$work/$name" "$1/" 2>/dev/null || rm -f "$1/$name"

@@ -16,6 +16,7 @@
   <description>Runs Rondo's programs on Spark: one jar for spark-submit.</description>
 
   <properties>
+    <rondo.test.left-out/>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

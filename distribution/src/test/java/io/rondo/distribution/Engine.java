@@ -47,7 +47,7 @@ abstract class Engine implements AutoCloseable {
         ProcessBuilder script =
                 new ProcessBuilder(installation.resolve("bin").resolve(name).toString());
         script.command().addAll(List.of(arguments));
-        script.environment().remove("RONDO_SETTINGS");
+        script.environment().remove("RONDO_USER_HOME");
         script.environment().put("JAVA_HOME", System.getProperty("java.home"));
         script.environment().put("RONDO_JAVA_OPTS", String.join(" ", javaOptions()));
         return script.directory(work.toFile());

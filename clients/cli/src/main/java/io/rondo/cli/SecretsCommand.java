@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.authority.Authority;
 import io.rondo.authority.Holder;
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -141,7 +142,7 @@ final class SecretsCommand extends ClusterCommand {
     private static Path directory(CommandLine line) {
         return line.hasOption("authority")
                 ? DaemonCommand.directory(line, "authority")
-                : Path.of(System.getProperty("user.home"), ".rondo", "authority");
+                : UserHome.directory().resolve("authority");
     }
 
     private static Duration lifetime(CommandLine line) {

@@ -2,6 +2,7 @@ package io.rondo.web;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -68,7 +69,7 @@ public final class WebCommand extends DaemonCommand {
 
     /** Writes the token to a file that only its owner may read, in the form of the header that callers must send. */
     private static Path leave(String token, Address address) {
-        Path file = Path.of(System.getProperty("user.home"), ".rondo", "web", address.host() + "_" + address.port());
+        Path file = UserHome.directory().resolve("web").resolve(address.host() + "_" + address.port());
         try {
             Files.createDirectories(file.getParent());
             Files.deleteIfExists(file);

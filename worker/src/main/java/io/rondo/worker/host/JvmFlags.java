@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The flags of JVMs that run jobs; {@code bin/lib/launch.sh} starts the first JVM with the same flags.
@@ -42,9 +41,18 @@ public final class JvmFlags {
 
     private JvmFlags() {}
 
-    /** Flags for each JVM that this one starts with its own class path, whether it runs jobs or not. */
+    /**
+     * Flags for each JVM that this one starts with its own class path, whether it runs jobs or not. Those of the variable
+     * {@code RONDO_CHILD_JAVA_OPTS} come last.
+     */
     public static List<String> ofEveryChild() {
-        return Stream.concat(QUIET.stream(), ClassArchive.flags().stream()).toList();
+        List<String> flags = new ArrayList<>(QUIET);
+        flags.addAll(ClassArchive.flags());
+        String own = System.getenv("RONDO_CHILD_JAVA_OPTS");
+        if (own != null && !own.isBlank()) {
+            flags.addAll(List.of(own.strip().split("\\s+")));
+        }
+        return List.copyOf(flags);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.rondo.worker.run;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.disk.ScratchDirectories;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
@@ -45,9 +46,8 @@ public final class RunSites {
         if (settings.has(SettingKey.RUN_DIRECTORY)) {
             return new PathResolution(true).uri(settings.text(SettingKey.RUN_DIRECTORY));
         }
-        Path home = Path.of(System.getProperty("user.home"));
-        Path own = home.resolve(".rondo");
-        boolean writable = Files.isWritable(Files.exists(own) ? own : home);
+        Path own = UserHome.directory();
+        boolean writable = Files.isWritable(Files.exists(own) ? own : own.getParent());
         return new PathResolution(true).uri((writable ? own.resolve("runs") : ScratchDirectories.root()).toString());
     }
 

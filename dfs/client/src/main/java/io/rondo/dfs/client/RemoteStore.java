@@ -2,6 +2,7 @@ package io.rondo.dfs.client;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -96,7 +97,7 @@ public final class RemoteStore implements AutoCloseable {
 
     /** The directory in which a minicluster of this user stores the client's secret for an address. */
     public static Path secretsDirectory(Address address) {
-        return Path.of(System.getProperty("user.home"), ".rondo", "clusters", address.host() + "_" + address.port());
+        return UserHome.directory().resolve("clusters").resolve(address.host() + "_" + address.port());
     }
 
     /**

@@ -21,25 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RemoteStoreTest {
-    private final String realHome = System.getProperty("user.home");
-
-    /** The real one may hold the secret of a killed minicluster for the very port that a test gets. */
-    @BeforeEach
-    void useAnEmptyHome(@TempDir Path home) {
-        System.setProperty("user.home", home.toString());
-    }
-
-    @AfterEach
-    void restoreTheHome() {
-        System.setProperty("user.home", realHome);
-    }
-
     @Test
     void theRefusalOfAnotherVersionIsReported() {
         RpcServices services = new RpcServices().on(ClusterProtocol.DESCRIBE, (request, caller) -> {

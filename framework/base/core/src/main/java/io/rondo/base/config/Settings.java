@@ -112,7 +112,7 @@ public final class Settings {
     public static Path file() {
         String named = System.getenv("RONDO_SETTINGS");
         if (named == null || named.isEmpty()) {
-            return Path.of(System.getProperty("user.home"), ".rondo", "rondo.properties");
+            return UserHome.directory().resolve("rondo.properties");
         }
         if (!Files.isRegularFile(Path.of(named))) {
             throw RondoException.user(

@@ -2,6 +2,7 @@ package io.rondo.base.security;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Caller;
@@ -31,8 +32,8 @@ public record AccessControl(Optional<Certificates> certificates, Groups groups, 
         if (certificates.isEmpty()) {
             return NONE;
         }
-        Path audit = path(settings, SettingKey.AUDIT_LOG)
-                .orElse(Path.of(System.getProperty("user.home"), ".rondo", "audit"));
+        Path audit =
+                path(settings, SettingKey.AUDIT_LOG).orElse(UserHome.directory().resolve("audit"));
         return new AccessControl(
                 certificates,
                 new Groups(path(settings, SettingKey.GROUPS), Clock.SYSTEM),

@@ -89,26 +89,12 @@ class HadoopInstallationTest {
         }
     }
 
-    private static final class QuickStarting implements Machines {
-        @Override
-        public String address(String daemon) {
-            return "127.0.0.1";
-        }
-
-        @Override
-        public List<String> command(String daemon, List<String> words) {
-            List<String> all = new ArrayList<>(words);
-            all.add(1, "-XX:TieredStopAtLevel=1");
-            return all;
-        }
-    }
-
     @BeforeAll
     static void start() throws Exception {
         Settings settings = Settings.of(
                 Map.of("rondo.session-timeout", "20s", "rondo.worker-timeout", "60s", "rondo.drain-timeout", "0s"));
         cluster = ProcessCluster.startWithCertificates(
-                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings), new QuickStarting());
+                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings), Machines.here("127.0.0.1"));
         try (Authority authority = Authority.open(cluster.authority())) {
             authority.renew(Holder.person("ann"), Authority.DEFAULT_LIFETIME);
             authority.renew(Holder.person("bob"), Authority.DEFAULT_LIFETIME);
