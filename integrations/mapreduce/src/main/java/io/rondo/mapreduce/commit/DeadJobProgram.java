@@ -11,21 +11,18 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.connector.Connectors;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hadoop.fs.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stands for a job that died without a cluster, whose staged files went with it. It is never run: a recovery defines it
  * for its sink, which publishes and cleans without the job's code. The argument is the name of that job's sink.
  */
 public final class DeadJobProgram implements Program {
-    private static final Logger LOG = LoggerFactory.getLogger(DeadJobProgram.class);
-
     @Override
     public void define(Plan plan, Args args) {
         String name = args.get(0);
@@ -70,9 +67,8 @@ public final class DeadJobProgram implements Program {
                     place.get().publish(prepared);
                 }
             } catch (FileNotFoundException e) {
-                LOG.warn(
-                        "The output of a dead job cannot be published, so the job has to run again. {}",
-                        e.getMessage());
+                Connectors.warn(
+                        "The output of a dead job cannot be published, so the job has to run again. " + e.getMessage());
             }
         }
 

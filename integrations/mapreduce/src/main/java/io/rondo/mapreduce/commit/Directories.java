@@ -19,8 +19,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
@@ -136,6 +138,20 @@ final class Directories {
                         ? Files.readAttributes(onDisk(file), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                                 .size()
                         : files.getFileStatus(file).getLen());
+    }
+
+    /** The lengths of the files at any depth below a directory, by their paths within it. */
+    Map<String, Long> lengths(Path directory) throws IOException {
+        Map<String, Long> lengths = new TreeMap<>();
+        for (Child child : list(directory)) {
+            String name = child.path().getName();
+            if (child.directory() && !isLink(child.path())) {
+                lengths(child.path()).forEach((within, length) -> lengths.put(name + "/" + within, length));
+            } else {
+                length(child.path()).ifPresent(length -> lengths.put(name, length));
+            }
+        }
+        return lengths;
     }
 
     void make(Path directory) throws IOException {

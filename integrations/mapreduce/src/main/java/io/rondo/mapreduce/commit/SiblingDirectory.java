@@ -2,12 +2,18 @@ package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.plan.storage.HiddenNames;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.JobConf;
@@ -30,6 +36,7 @@ import org.apache.hadoop.security.AccessControlException;
  * .NAME.rondo-JOB/closed/ready/ renamed to NAME
  * .NAME.rondo-JOB/closed/adding/ the same, while its files are moved into a NAME that cannot be set aside
  * .NAME.rondo-JOB/aside/        a NAME that existed, while the files are moved into it
+ * .NAME.rondo-JOB-list/files    the paths and lengths of the files in ready/
  * </pre>
  *
  * A late attempt or call can always make the work directory again. It cannot make the parents of {@code ready} and
@@ -51,6 +58,7 @@ final class SiblingDirectory implements Place {
     private final Path control;
     private final Path open;
     private final Path closed;
+    private final Path list;
 
     /**
      * The receipt of prepare. One that an earlier release has stored has only the first word.
@@ -83,6 +91,7 @@ final class SiblingDirectory implements Place {
         this.control = sibling(brief);
         this.open = new Path(control, "open");
         this.closed = new Path(control, "closed");
+        this.list = new Path(sibling(brief + "-list"), "files");
     }
 
     private Path sibling(String suffix) {
@@ -217,6 +226,7 @@ final class SiblingDirectory implements Place {
         if (files.isFile(destination)) {
             throw new IllegalPlan("The output " + destination + " is a file. Choose another, or remove it.");
         }
+        writeList(ready);
         boolean alone = otherOutput().isEmpty();
         Optional<Path> sample = files.anyFile(ready);
         if (sample.isEmpty()) {
@@ -225,6 +235,18 @@ final class SiblingDirectory implements Place {
         String within =
                 sample.get().toUri().getPath().substring(ready.toUri().getPath().length() + 1);
         return new Prepared(alone, files.length(sample.get()).orElse(0), within).receipt();
+    }
+
+    /** A late call may find some of the files published, and then finds the list too. */
+    private void writeList(Path ready) throws IOException {
+        Properties lengths = new Properties();
+        files.lengths(ready).forEach((file, length) -> lengths.setProperty(file, length.toString()));
+        if (!files.exists(list)) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            lengths.store(bytes, null);
+            files.make(list.getParent());
+            files.write(list, bytes.toByteArray());
+        }
     }
 
     @Override
@@ -265,8 +287,8 @@ final class SiblingDirectory implements Place {
     }
 
     /**
-     * Evidence: no prepared file is left, the destination is there, and it has the sample. An old file goes only by the
-     * rename of a new one to its name.
+     * Evidence: each listed file is found before anything is moved. Afterwards no prepared file is left, the destination
+     * is there, and it has the sample. An old file goes only by the rename of a new one to its name.
      */
     @Override
     public void publish(String receipt) throws IOException {
@@ -274,6 +296,9 @@ final class SiblingDirectory implements Place {
         Path ready = new Path(closed, READY);
         Path adding = new Path(closed, ADDING);
         Path aside = new Path(control, ASIDE);
+        if (!receipt.equals(READY)) { // which has no list
+            requireWhole(ready, adding, aside);
+        }
         if (!files.exists(aside) && files.exists(ready)) {
             if (files.isFile(destination)) {
                 throw new IOException("A file has taken the place of " + destination + ". Move that away.");
@@ -303,6 +328,40 @@ final class SiblingDirectory implements Place {
         } else if (!files.exists(destination) || !hasSample(prepared)) {
             throw new FileNotFoundException(
                     "The job's files are gone: they are neither in " + ready + " nor in " + destination + ".");
+        }
+    }
+
+    /** Looks for the files in the order in which another call would move them. */
+    private void requireWhole(Path ready, Path adding, Path aside) throws IOException {
+        Optional<byte[]> stored = files.read(list);
+        Properties listed = new Properties();
+        listed.load(new ByteArrayInputStream(stored.orElse(new byte[0])));
+        Set<String> lost = new TreeSet<>(listed.stringPropertyNames());
+        removeFound(lost, listed, ready);
+        if (!files.exists(aside) && files.exists(ready)) {
+            if (stored.isEmpty() || !lost.isEmpty()) {
+                throw new FileNotFoundException((stored.isEmpty() ? list : Directories.child(ready, lost.iterator().next()))
+                        + " is gone or cut short, so " + destination + " is left as it was.");
+            }
+            return;
+        }
+        for (Path directory : List.of(adding, aside, destination)) {
+            removeFound(lost, listed, directory);
+        }
+        if ((stored.isEmpty() || !lost.isEmpty()) && (files.exists(adding) || files.exists(aside))) {
+            throw new IOException("The job's file " + (stored.isEmpty() ? list : lost.iterator().next()) + " is gone or cut short,"
+                    + " and others may have joined the old output, in " + (files.exists(aside) ? aside : destination)
+                    + ". To give the job up, save what you need from there, and remove " + control + ".");
+        }
+    }
+
+    /** A file may have grown, if an attempt that was not chosen still had it open. */
+    private void removeFound(Set<String> lost, Properties listed, Path directory) throws IOException {
+        for (Iterator<String> each = lost.iterator(); each.hasNext(); ) {
+            String file = each.next();
+            if (files.length(Directories.child(directory, file)).orElse(-1) >= Long.parseLong(listed.getProperty(file))) {
+                each.remove();
+            }
         }
     }
 
@@ -354,6 +413,7 @@ final class SiblingDirectory implements Place {
             files.move(control, ended);
             remove(ended);
         }
+        files.delete(list.getParent());
         files.delete(work);
         files.delete(claim);
         if (Place.isClaimOf(job, files.read(new Path(reserved, OWNER)))) {

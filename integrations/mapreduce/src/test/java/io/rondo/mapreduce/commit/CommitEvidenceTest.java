@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Committer;
 import io.rondo.base.disk.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -16,10 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step returns only if it has seen its effect. */
@@ -36,6 +39,7 @@ class CommitEvidenceTest {
     @AfterEach
     void heal() {
         StruckFileSystem.PRETENDS.remove();
+        StruckFileSystem.BEFORE_CHANGE.remove();
     }
 
     private List<String> begin(boolean existing) throws Exception {
@@ -94,6 +98,62 @@ class CommitEvidenceTest {
         assertThrows(FileNotFoundException.class, () -> job.step().publish(receipt));
     }
 
+    private Path hidden(String ending) throws IOException {
+        try (Stream<Path> tree = Files.walk(output.getParent())) {
+            return tree.filter(path -> path.endsWith(ending)).findFirst().orElseThrow();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"part-0, false, false", "sub/0-0, false, false", "sub/0-0, true, false", "sub/0-0, true, true"})
+    void nothingIsPublishedIfAPreparedFileIsLostOrCut(String file, boolean existing, boolean cut) throws Exception {
+        List<String> written = begin(existing);
+        Map<String, String> before = StruckJob.files(output);
+        String receipt = job.step().prepare(written);
+        if (cut) {
+            Files.writeString(hidden("ready/" + file), "att");
+        } else {
+            Files.delete(hidden("ready/" + file));
+        }
+        String refusal = assertThrows(
+                        FileNotFoundException.class, () -> job.step().publish(receipt))
+                .getMessage();
+        assertTrue(refusal.contains(file), refusal);
+        assertEquals(before, StruckJob.files(output));
+
+        Committer recovery = job.stepWithSinkOf(new StruckJob(directory, StruckFileSystem.of(output), conf -> {}));
+        recovery.publish(receipt);
+        recovery.clean(Optional.of(receipt));
+        assertEquals(before, StruckJob.files(output));
+        assertEquals(existing ? List.of("out") : List.of(), StruckJob.names(output.getParent()));
+    }
+
+    @Test
+    void aPublicationThatLosesAFileHalfWayWaitsForIt() throws Exception {
+        List<String> written = begin(true);
+        String receipt = job.step().prepare(written);
+        Path first = hidden("ready/part-0");
+        StruckFileSystem.BEFORE_CHANGE.set(() -> {
+            if (!Files.exists(first)) {
+                throw new IllegalStateException("killed");
+            }
+        });
+        assertThrows(IllegalStateException.class, () -> job.step().publish(receipt));
+        heal();
+        Path second = hidden("ready/sub/0-0");
+        Files.delete(second);
+
+        Committer recovery = job.stepWithSinkOf(new StruckJob(directory, StruckFileSystem.of(output), conf -> {}));
+        String refusal =
+                assertThrows(IOException.class, () -> recovery.publish(receipt)).getMessage();
+        assertTrue(refusal.contains(hidden("aside").toString()), refusal);
+        assertEquals(Map.of("_old", "old", "part-0", "attempt 0"), StruckJob.files(hidden("aside")));
+
+        Files.writeString(second, "attempt 0");
+        recovery.publish(receipt);
+        assertEquals(WRITTEN.size() + 1, StruckJob.files(output).size());
+    }
+
     @Test
     void filesThatAppearInTheOutputAreNotReplaced() throws Exception {
         List<String> written = begin(false);
@@ -117,6 +177,11 @@ class CommitEvidenceTest {
     void theReceiptOfAnEarlierReleaseIsPublished() throws Exception {
         List<String> written = begin(false);
         job.step().prepare(written);
+        for (String name : StruckJob.names(output.getParent())) {
+            if (name.endsWith("-list")) { // which that release did not write
+                Disk.deleteTree(output.resolveSibling(name));
+            }
+        }
         job.step().publish("ready");
         job.step().publish("ready");
         assertEquals(WRITTEN, StruckJob.files(output));
