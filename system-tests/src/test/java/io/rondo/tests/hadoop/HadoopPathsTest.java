@@ -18,6 +18,7 @@ import io.rondo.minicluster.ProcessCluster;
 import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.faults.machines.QuickStarting;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -25,12 +26,14 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.apache.hadoop.io.LongWritable;
 import org.apache.hadoop.io.Text;
 import org.apache.hadoop.mapreduce.Job;
+import org.apache.hadoop.mapreduce.Mapper;
 import org.apache.hadoop.mapreduce.Reducer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,6 +129,93 @@ class HadoopPathsTest {
         Job job = job(embedded(), root);
         job.setOutputFormatClass(SideFilesJob.OwnCommitter.class);
         assertWritesOnlyItsOutput(job, root);
+    }
+
+    /** Leaves its number of lines at a path that the driver has chosen. */
+    public static final class Totalling extends Mapper<Object, Text, Text, LongWritable> {
+        @Override
+        public void run(Context context) throws IOException, InterruptedException {
+            long lines = 0;
+            while (context.nextKeyValue()) {
+                lines++;
+            }
+            Path file = new Path(context.getConfiguration().get("totals") + "/"
+                    + context.getTaskAttemptID().getTaskID().getId());
+            try (OutputStream out =
+                    file.getFileSystem(context.getConfiguration()).create(file)) {
+                out.write(Long.toString(lines).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    public static final class ReadingTotals extends Reducer<Text, LongWritable, Text, LongWritable> {
+        @Override
+        protected void cleanup(Context context) throws IOException, InterruptedException {
+            Path totals = new Path(context.getConfiguration().get("totals"));
+            FileSystem files = totals.getFileSystem(context.getConfiguration());
+            for (FileStatus file : files.globStatus(new Path(totals, "*"))) {
+                try (InputStream in = files.open(file.getPath())) {
+                    long lines = Long.parseLong(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                    context.write(new Text(file.getPath().toString()), new LongWritable(lines));
+                }
+            }
+            if (context.getConfiguration().getBoolean("deletes", false)) {
+                files.delete(totals, true);
+            }
+        }
+    }
+
+    private static Job withTotals(String root) throws IOException {
+        Job job = job(embedded(), root);
+        job.getConfiguration().set("totals", root + "/out/_totals");
+        job.getConfiguration().setInt("mapreduce.reduce.maxattempts", 1);
+        job.setMapperClass(Totalling.class);
+        job.setReducerClass(ReadingTotals.class);
+        return job;
+    }
+
+    private static String totalsIn(String root) {
+        return root + "/out/_totals/0\t" + SideFilesJob.TEXT.lines().count() + "\n";
+    }
+
+    @Test
+    void reducersOnADiskReadWhatMapsWriteIntoTheOutput() throws Exception {
+        String root = "file:" + directory.resolve("totals");
+        assertTrue(withTotals(root).waitForCompletion(false));
+        assertEquals(totalsIn(root), Files.readString(directory.resolve("totals/out/part-r-00000")));
+    }
+
+    @Test
+    void reducersInABucketReadWhatMapsWriteIntoTheOutput() throws Exception {
+        String bucket = server.newBucket();
+        String root = "s3a://" + bucket + "/a";
+        Job job = withTotals(root);
+        assertTrue(job.waitForCompletion(false), job.getStatus().getFailureInfo());
+        assertEquals(totalsIn(root), server.text(bucket, "a/out/part-r-00000"));
+        assertEquals(
+                List.of("a/cache", "a/in", "a/out/_SUCCESS", "a/out/_totals/0", "a/out/part-r-00000"),
+                server.keys(bucket));
+        assertEquals(List.of(), server.pendingUploads(bucket));
+    }
+
+    @Test
+    void reducersInABucketDeleteThatOnlyInPlace() throws Exception {
+        String bucket = server.newBucket();
+        String root = "s3a://" + bucket + "/a";
+        Job job = withTotals(root);
+        job.getConfiguration().setBoolean("deletes", true);
+        assertFalse(job.waitForCompletion(false));
+        String failure = job.getStatus().getFailureInfo();
+        assertTrue(failure.contains("mapreduce.rondo.output-in-place=true"), failure);
+        assertEquals(List.of("a/cache", "a/in"), server.keys(bucket));
+        assertEquals(List.of(), server.pendingUploads(bucket));
+
+        job = withTotals(root);
+        job.getConfiguration().setBoolean("deletes", true);
+        job.getConfiguration().setBoolean("mapreduce.rondo.output-in-place", true);
+        assertTrue(job.waitForCompletion(false), job.getStatus().getFailureInfo());
+        assertEquals(totalsIn(root), server.text(bucket, "a/out/part-r-00000"));
+        assertFalse(server.keys(bucket).contains("a/out/_totals/0"));
     }
 
     public static final class Failing extends Reducer<Text, LongWritable, Text, LongWritable> {

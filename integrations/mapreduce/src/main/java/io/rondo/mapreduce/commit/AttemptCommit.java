@@ -78,7 +78,9 @@ public final class AttemptCommit {
             return Map.of();
         }
         Map<String, String> settings = new Redirect(
-                        plan.destination().orElseThrow(), new Path(conf.get(FileOutputFormat.OUTDIR)))
+                        plan.destination().orElseThrow(),
+                        new Path(conf.get(FileOutputFormat.OUTDIR)),
+                        files.filesOfMaps())
                 .settings(conf);
         settings.forEach(conf::set);
         conf.set(FileOutputFormat.OUTDIR, named);

@@ -36,6 +36,7 @@ import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.MRConfig;
 import org.apache.hadoop.mapreduce.TaskAttemptID;
+import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputCommitter;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
 
@@ -51,6 +52,7 @@ import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
  * NAME/_rondo/JOB/keys-ATTEMPT  written before the attempt's uploads, so that cleaning knows them from those of others
  * NAME/_rondo/JOB/files-ATTEMPT its uploads
  * NAME/_rondo/JOB/plan-RANDOM   those of the chosen attempts
+ * NAME/_rondo/JOB/maps/PATH     a copy, for reducers, of what a map has written to NAME/PATH past its committer
  * </pre>
  */
 final class PendingUploads implements Place {
@@ -59,6 +61,7 @@ final class PendingUploads implements Place {
     private static final String HOLDER = "holder";
     private static final String KEYS = "keys-";
     private static final String FILES = "files-";
+    private static final String MAPS = "maps";
 
     private final BucketStorage bucket;
     private final Configuration conf;
@@ -112,7 +115,9 @@ final class PendingUploads implements Place {
 
     private Optional<byte[]> otherHolder() throws IOException {
         for (Storage.Entry object : bucket.listTree(inside + BucketLayout.HIDDEN)) {
-            Optional<byte[]> holder = object.uri().endsWith("/" + HOLDER) ? read(object.uri()) : Optional.empty();
+            boolean holds =
+                    object.uri().endsWith("/" + HOLDER) && !object.uri().startsWith(hidden + MAPS);
+            Optional<byte[]> holder = holds ? read(object.uri()) : Optional.empty();
             if (holder.isPresent() && !Place.isClaimOf(job, holder)) {
                 return holder;
             }
@@ -159,22 +164,38 @@ final class PendingUploads implements Place {
                 .resolve("out");
         conf.set(FileOutputFormat.OUTDIR, new Path(directory.toUri()).toString());
         conf.setInt(FileOutputCommitter.FILEOUTPUTCOMMITTER_ALGORITHM_VERSION, 2);
-        return new LocalFiles(directory, attempt);
+        return new LocalFiles(directory, attempt, conf.getNumReduceTasks() > 0);
     }
 
     private final class LocalFiles implements HiddenAttempt {
         private final java.nio.file.Path directory;
         private final TaskAttemptID attempt;
+        private final boolean hasReducers;
         private final List<Upload> begun = new ArrayList<>();
+        /** The files that reducers may look for, by the URIs of their copies. */
+        private final Map<String, java.nio.file.Path> copies = new TreeMap<>();
+
         private boolean announced;
 
-        LocalFiles(java.nio.file.Path directory, TaskAttemptID attempt) {
+        LocalFiles(java.nio.file.Path directory, TaskAttemptID attempt, boolean hasReducers) {
             this.directory = directory;
             this.attempt = attempt;
+            this.hasReducers = hasReducers;
         }
 
         @Override
-        public void written() {}
+        public Optional<Path> filesOfMaps() {
+            return attempt.getTaskType() == TaskType.REDUCE
+                    ? Optional.of(new Path(destination, BucketLayout.HIDDEN + "/" + job + "/" + MAPS))
+                    : Optional.empty();
+        }
+
+        @Override
+        public void written() throws IOException {
+            if (hasReducers && attempt.getTaskType() == TaskType.MAP) {
+                files().values().forEach(file -> copies.put(hidden + MAPS + "/" + directory.relativize(file), file));
+            }
+        }
 
         @Override
         public String handOver(Runnable progress) throws IOException {
@@ -183,8 +204,17 @@ final class PendingUploads implements Place {
                 return "";
             }
             announced = true;
-            store(hidden + KEYS + attempt, Wire.of(Keys.class).encode(new Keys(List.copyOf(files.keySet()))));
+            List<String> keys = new ArrayList<>(files.keySet());
+            keys.addAll(copies.keySet());
+            store(hidden + KEYS + attempt, Wire.of(Keys.class).encode(new Keys(keys)));
             requireHeld();
+            for (Map.Entry<String, java.nio.file.Path> file : copies.entrySet()) {
+                PendingObject copy = upload(file.getValue(), file.getKey(), progress);
+                bucket.complete(copy.id(), copy.parts());
+                if (bucket.stat(copy.uri()).isEmpty() || bucket.partsOf(copy.id()).isPresent()) {
+                    throw new IOException("The bucket has not completed the upload of " + copy.uri() + ".");
+                }
+            }
             List<PendingObject> objects = new ArrayList<>();
             for (Map.Entry<String, java.nio.file.Path> file : files.entrySet()) {
                 objects.add(upload(file.getValue(), file.getKey(), progress));
@@ -235,7 +265,9 @@ final class PendingUploads implements Place {
             FileUtil.fullyDelete(directory.getParent().toFile());
             if (announced && !isHeld()) {
                 forEach(begun, bucket::abort);
-                bucket.delete(List.of(hidden + KEYS + attempt, hidden + receipt()));
+                List<String> own = new ArrayList<>(copies.keySet());
+                own.addAll(List.of(hidden + KEYS + attempt, hidden + receipt()));
+                bucket.delete(own);
             }
         }
     }

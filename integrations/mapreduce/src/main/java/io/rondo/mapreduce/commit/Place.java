@@ -52,6 +52,11 @@ interface Place {
 
     /** The files of one attempt. */
     interface HiddenAttempt {
+        /** Where it finds what the job's maps have written into the output directory, unless that is where it works. */
+        default Optional<Path> filesOfMaps() {
+            return Optional.empty();
+        }
+
         /** Called before {@code commitTask}. */
         void written() throws IOException;
 

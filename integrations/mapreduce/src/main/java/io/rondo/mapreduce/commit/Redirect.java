@@ -15,10 +15,12 @@ import org.apache.hadoop.fs.Path;
  *
  * @param shown the output directory
  * @param hidden the directory that stands in for it
+ * @param ofMaps has copies of what maps have written, if that is not in {@code hidden}; on the output's file system
  */
-record Redirect(Path shown, Path hidden) {
+record Redirect(Path shown, Path hidden, Optional<Path> ofMaps) {
     private static final String SHOWN = "mapreduce.rondo.redirect.from";
     private static final String HIDDEN = "mapreduce.rondo.redirect.to";
+    private static final String OF_MAPS = "mapreduce.rondo.redirect.maps";
 
     /** Begins the keys of the values that the redirect has replaced. */
     private static final String REPLACED = "mapreduce.rondo.redirect.replaced.";
@@ -27,7 +29,10 @@ record Redirect(Path shown, Path hidden) {
     private static final String NONE = "none";
 
     static Redirect in(Configuration conf) {
-        return new Redirect(new Path(URI.create(conf.get(SHOWN))), new Path(URI.create(conf.get(HIDDEN))));
+        return new Redirect(
+                new Path(URI.create(conf.get(SHOWN))),
+                new Path(URI.create(conf.get(HIDDEN))),
+                Optional.of(conf.get(OF_MAPS)).filter(uri -> !uri.equals(NONE)).map(uri -> new Path(URI.create(uri))));
     }
 
     /** What to add to this configuration. */
@@ -39,6 +44,7 @@ record Redirect(Path shown, Path hidden) {
         return Map.ofEntries(
                 Map.entry(SHOWN, shown.toUri().toString()),
                 Map.entry(HIDDEN, hidden.toUri().toString()),
+                Map.entry(OF_MAPS, ofMaps.map(path -> path.toUri().toString()).orElse(NONE)),
                 Map.entry(classKey(), type.getName()),
                 Map.entry(cacheKey(), "true"),
                 Map.entry(REPLACED + classKey(), plain.get(classKey(), NONE)),
@@ -71,6 +77,15 @@ record Redirect(Path shown, Path hidden) {
 
     /** Where a path of this file system leads. Empty if it is outside of the output directory. */
     Optional<Path> follow(Path path, FileSystem files) {
+        return follow(path, files, hidden);
+    }
+
+    /** Where the copy of a map's file with this path would be. */
+    Optional<Path> followToMaps(Path path, FileSystem files) {
+        return ofMaps.flatMap(copies -> follow(path, files, copies));
+    }
+
+    private Optional<Path> follow(Path path, FileSystem files, Path to) {
         URI uri =
                 path.makeQualified(files.getUri(), files.getWorkingDirectory()).toUri();
         URI directory = shown.toUri();
@@ -84,7 +99,7 @@ record Redirect(Path shown, Path hidden) {
         }
         String rest =
                 (uri.getPath() + "/").substring(withSlash(directory.getPath()).length());
-        return Optional.of(rest.isEmpty() ? hidden : Directories.child(hidden, rest.substring(0, rest.length() - 1)));
+        return Optional.of(rest.isEmpty() ? to : Directories.child(to, rest.substring(0, rest.length() - 1)));
     }
 
     private static String withSlash(String directory) {

@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,8 @@ import org.apache.hadoop.util.functional.RemoteIterators;
 
 /**
  * The file system of a job's output as a task sees it. What the task makes in the output directory goes where the {@link
- * Redirect} leads. It finds those files there, in front of any that the directory has already. Other paths are left alone.
+ * Redirect} leads. It finds those files there, in front of those of the job's maps, and of any that the directory has
+ * already. Other paths are left alone.
  */
 public final class RedirectingFileSystem extends FilterFileSystem {
     private Redirect redirect;
@@ -104,7 +106,21 @@ public final class RedirectingFileSystem extends FilterFileSystem {
         Optional<Path> hidden = follow(path);
         return hidden.isPresent() && ofHidden.exists(hidden.get())
                 ? new Target(ofHidden, hidden.get())
-                : new Target(fs, path);
+                : new Target(fs, ofMaps(path).orElse(path));
+    }
+
+    private Optional<Path> ofMaps(Path path) throws IOException {
+        Optional<Path> copy = redirect.followToMaps(path, fs);
+        return copy.isPresent() && fs.exists(copy.get()) ? copy : Optional.empty();
+    }
+
+    /** Where the file of this name is changed. A change of a copy would not reach the output. */
+    private Target changed(Path path) throws IOException {
+        if (ofMaps(path).isPresent()) {
+            throw new IOException(path + " was written by a map, and waits in a bucket for the job's commit, so reducers"
+                    + " can only read it. To change it, set mapreduce.rondo.output-in-place=true.");
+        }
+        return existing(path);
     }
 
     private FileStatus shownAs(Path path, FileStatus status) {
@@ -152,9 +168,12 @@ public final class RedirectingFileSystem extends FilterFileSystem {
         for (FileStatus old : fs.exists(path) ? fs.listStatus(path) : new FileStatus[0]) {
             byName.put(old.getPath().getName(), old);
         }
-        for (FileStatus own : at.files.listStatus(at.path)) {
-            String name = own.getPath().getName();
-            byName.put(name, shownAs(Directories.child(path, name), own));
+        Optional<Path> copies = ofMaps(path).filter(directory -> !directory.equals(at.path));
+        List<FileStatus> made = new ArrayList<>(copies.isPresent() ? List.of(fs.listStatus(copies.get())) : List.of());
+        made.addAll(List.of(at.files.listStatus(at.path)));
+        for (FileStatus file : made) {
+            String name = file.getPath().getName();
+            byName.put(name, shownAs(Directories.child(path, name), file));
         }
         return byName.values().toArray(FileStatus[]::new);
     }
@@ -186,7 +205,7 @@ public final class RedirectingFileSystem extends FilterFileSystem {
 
     @Override
     public boolean rename(Path from, Path to) throws IOException {
-        Target source = existing(from);
+        Target source = changed(from);
         Target target = renamed(to);
         return source.files == target.files
                 ? source.files.rename(source.path, target.path)
@@ -196,7 +215,7 @@ public final class RedirectingFileSystem extends FilterFileSystem {
     @Override
     @SuppressWarnings("deprecation") // it is the only rename that throws
     protected void rename(Path from, Path to, Options.Rename... options) throws IOException {
-        Target source = existing(from);
+        Target source = changed(from);
         Target target = renamed(to);
         if (source.files == target.files) {
             FileUtil.rename(source.files, source.path, target.path, options);
@@ -247,7 +266,7 @@ public final class RedirectingFileSystem extends FilterFileSystem {
 
     @Override
     public void copyToLocalFile(boolean move, Path from, Path to) throws IOException {
-        Target at = existing(from);
+        Target at = move ? changed(from) : existing(from);
         at.files.copyToLocalFile(move, at.path, to);
     }
 
@@ -346,19 +365,19 @@ public final class RedirectingFileSystem extends FilterFileSystem {
 
     @Override
     public FSDataOutputStream append(Path path, int buffer, Progressable progress) throws IOException {
-        Target at = existing(path);
+        Target at = changed(path);
         return at.files.append(at.path, buffer, progress);
     }
 
     @Override
     public boolean truncate(Path path, long length) throws IOException {
-        Target at = existing(path);
+        Target at = changed(path);
         return at.files.truncate(at.path, length);
     }
 
     @Override
     public boolean delete(Path path, boolean recursive) throws IOException {
-        Target at = existing(path);
+        Target at = changed(path);
         return at.files.delete(at.path, recursive);
     }
 
