@@ -14,6 +14,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.io.Attempt;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.RecordReader;
@@ -28,7 +29,9 @@ import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.plan.io.PartitionedWriter;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -224,6 +227,35 @@ class TableWritingTest {
                     .orElseThrow();
             assertEquals(List.of(row), read("t", filter, Everything.class));
         }
+        for (Everything row : List.of(ROWS.get(0), ROWS.get(3), ROWS.get(20), ROWS.get(39))) {
+            assertEquals(1, replacedBy("t", Everything.class, List.of(row)).size(), row::toString);
+        }
+    }
+
+    /** What a task that writes these rows would report. */
+    private <R extends Record> List<String> replacedBy(String table, Class<R> type, List<R> rows) throws Exception {
+        Attempt attempt = new Attempt(UUID.randomUUID().toString(), 0, 1, Object.class);
+        try (PartitionedWriter<Object, R> writer = (PartitionedWriter<Object, R>)
+                lake.table(table).overwritePartitions(type).open(attempt)) {
+            for (R row : rows) {
+                writer.begin(writer.partitionOf(row));
+            }
+            return writer.replaced();
+        }
+    }
+
+    @Test
+    void aTaskReadsOnlyTheManifestsThatMayHaveItsPartitions() throws Exception {
+        IcebergSink<Reading> sink = lake.table("t").append(Reading.class).creatingTable("value");
+        new Job<>(sink, List.of(new Reading(1), new Reading(2))).run();
+        Table table = lake.load("t");
+        String first = table.currentSnapshot().dataManifests(table.io()).get(0).path();
+        new Job<>(sink, List.of(new Reading(5), new Reading(7))).run();
+        new Job<>(sink, List.of(new Reading(Double.NaN))).run();
+        Files.delete(Lake.path(first));
+
+        List<Reading> rows = List.of(new Reading(0), new Reading(6), new Reading(7), new Reading(Double.NaN));
+        assertEquals(List.of("value=7.0", "value=NaN"), replacedBy("t", Reading.class, rows));
     }
 
     record Reading(double value) {}

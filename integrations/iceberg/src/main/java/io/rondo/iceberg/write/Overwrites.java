@@ -15,12 +15,18 @@ import java.util.stream.StreamSupport;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
-import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotChanges;
+import org.apache.iceberg.StructLike;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.expressions.ManifestEvaluator;
 import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.util.NaNUtil;
+import org.apache.iceberg.util.ParallelIterable;
 import org.apache.iceberg.util.PartitionSet;
 
 /** What an overwrite would replace, and the reasons to refuse it, each of which throws {@link IllegalPlan}. */
@@ -74,7 +80,8 @@ final class Overwrites {
     }
 
     /**
-     * The paths, such as {@code day=2025-03-01}, of those partitions that have data files.
+     * The paths, such as {@code day=2025-03-01}, of those partitions that have data files. Reads only the manifests
+     * whose bounds include one.
      *
      * @param partitions as {@link Partitioner} gives them
      */
@@ -82,21 +89,52 @@ final class Overwrites {
         Set<String> found = new TreeSet<>();
         try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
             Table table = catalog.load(address);
+            if (table.currentSnapshot() == null) {
+                return List.of();
+            }
             PartitionSet written = PartitionSet.create(table.specs());
-            partitions.forEach(text -> written.add(spec.specId(), Partitioner.parse(text, spec)));
-            try (ManifestThreads threads = new ManifestThreads();
-                    CloseableIterable<FileScanTask> files =
-                            table.newScan().planWith(threads.pool()).planFiles()) {
-                for (FileScanTask task : files) {
-                    if (written.contains(task.file().specId(), task.file().partition())) {
-                        found.add(spec.partitionToPath(task.file().partition()));
-                    }
+            List<ManifestEvaluator> filters = new ArrayList<>();
+            for (String text : Set.copyOf(partitions)) {
+                StructLike partition = Partitioner.parse(text, spec);
+                written.add(spec.specId(), partition);
+                filters.add(ManifestEvaluator.forPartitionFilter(equalTo(partition, spec), spec, true));
+            }
+            try (ManifestThreads threads = new ManifestThreads()) {
+                Iterable<CloseableIterable<DataFile>> manifests = () -> table
+                        .currentSnapshot()
+                        .dataManifests(table.io())
+                        .stream()
+                        .filter(manifest -> manifest.partitionSpecId() == spec.specId()
+                                && filters.stream().anyMatch(filter -> filter.eval(manifest)))
+                        .<CloseableIterable<DataFile>>map(manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
+                                .select(List.of("partition", "record_count"))
+                                .filterPartitions(written))
+                        .iterator();
+                try (CloseableIterable<DataFile> files = new ParallelIterable<>(manifests, threads.pool())) {
+                    files.forEach(file -> found.add(spec.partitionToPath(file.partition())));
                 }
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
         }
         return List.copyOf(found);
+    }
+
+    /** A filter on the fields of the partitioning, not on the table's columns. */
+    private static Expression equalTo(StructLike partition, PartitionSpec spec) {
+        Expression all = Expressions.alwaysTrue();
+        for (int i = 0; i < partition.size(); i++) {
+            String field = spec.fields().get(i).name();
+            Object value = partition.get(i, Object.class);
+            if (value == null) {
+                all = Expressions.and(all, Expressions.isNull(field));
+            } else if (NaNUtil.isNaN(value)) {
+                all = Expressions.and(all, Expressions.isNaN(field));
+            } else {
+                all = Expressions.and(all, Expressions.equal(field, value));
+            }
+        }
+        return all;
     }
 
     private static List<Snapshot> snapshotsAfter(Table table, Long start) {
