@@ -100,16 +100,15 @@ final class Overwrites {
                 filters.add(ManifestEvaluator.forPartitionFilter(equalTo(partition, spec), spec, true));
             }
             try (ManifestThreads threads = new ManifestThreads()) {
-                Iterable<CloseableIterable<DataFile>> manifests = () -> table
-                        .currentSnapshot()
-                        .dataManifests(table.io())
-                        .stream()
-                        .filter(manifest -> manifest.partitionSpecId() == spec.specId()
-                                && filters.stream().anyMatch(filter -> filter.eval(manifest)))
-                        .<CloseableIterable<DataFile>>map(manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
-                                .select(List.of("partition", "record_count"))
-                                .filterPartitions(written))
-                        .iterator();
+                Iterable<CloseableIterable<DataFile>> manifests =
+                        () -> table.currentSnapshot().dataManifests(table.io()).stream()
+                                .filter(manifest -> manifest.partitionSpecId() == spec.specId()
+                                        && filters.stream().anyMatch(filter -> filter.eval(manifest)))
+                                .<CloseableIterable<DataFile>>map(
+                                        manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
+                                                .select(List.of("partition", "record_count"))
+                                                .filterPartitions(written))
+                                .iterator();
                 try (CloseableIterable<DataFile> files = new ParallelIterable<>(manifests, threads.pool())) {
                     files.forEach(file -> found.add(spec.partitionToPath(file.partition())));
                 }

@@ -115,8 +115,7 @@ final class PendingUploads implements Place {
 
     private Optional<byte[]> otherHolder() throws IOException {
         for (Storage.Entry object : bucket.listTree(inside + BucketLayout.HIDDEN)) {
-            boolean holds =
-                    object.uri().endsWith("/" + HOLDER) && !object.uri().startsWith(hidden + MAPS);
+            boolean holds = object.uri().endsWith("/" + HOLDER) && !object.uri().startsWith(hidden + MAPS);
             Optional<byte[]> holder = holds ? read(object.uri()) : Optional.empty();
             if (holder.isPresent() && !Place.isClaimOf(job, holder)) {
                 return holder;
@@ -211,7 +210,8 @@ final class PendingUploads implements Place {
             for (Map.Entry<String, java.nio.file.Path> file : copies.entrySet()) {
                 PendingObject copy = upload(file.getValue(), file.getKey(), progress);
                 bucket.complete(copy.id(), copy.parts());
-                if (bucket.stat(copy.uri()).isEmpty() || bucket.partsOf(copy.id()).isPresent()) {
+                if (bucket.stat(copy.uri()).isEmpty()
+                        || bucket.partsOf(copy.id()).isPresent()) {
                     throw new IOException("The bucket has not completed the upload of " + copy.uri() + ".");
                 }
             }

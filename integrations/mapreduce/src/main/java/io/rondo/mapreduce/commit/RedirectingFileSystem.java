@@ -117,8 +117,8 @@ public final class RedirectingFileSystem extends FilterFileSystem {
     /** Where the file of this name is changed. A change of a copy would not reach the output. */
     private Target changed(Path path) throws IOException {
         if (ofMaps(path).isPresent()) {
-            throw new IOException(path + " was written by a map, and waits in a bucket for the job's commit, so reducers"
-                    + " can only read it. To change it, set mapreduce.rondo.output-in-place=true.");
+            throw new IOException(path + " was written by a map, and waits in a bucket for the job's commit, so"
+                    + " reducers can only read it. To change it, set mapreduce.rondo.output-in-place=true.");
         }
         return existing(path);
     }

@@ -338,20 +338,23 @@ final class SiblingDirectory implements Place {
         listed.load(new ByteArrayInputStream(stored.orElse(new byte[0])));
         Set<String> lost = new TreeSet<>(listed.stringPropertyNames());
         removeFound(lost, listed, ready);
-        if (!files.exists(aside) && files.exists(ready)) {
-            if (stored.isEmpty() || !lost.isEmpty()) {
-                throw new FileNotFoundException((stored.isEmpty() ? list : Directories.child(ready, lost.iterator().next()))
-                        + " is gone or cut short, so " + destination + " is left as it was.");
+        boolean begun = files.exists(aside) || !files.exists(ready);
+        if (begun) {
+            for (Path directory : List.of(adding, aside, destination)) {
+                removeFound(lost, listed, directory);
             }
+        }
+        if (stored.isPresent() && lost.isEmpty()) {
             return;
         }
-        for (Path directory : List.of(adding, aside, destination)) {
-            removeFound(lost, listed, directory);
-        }
-        if ((stored.isEmpty() || !lost.isEmpty()) && (files.exists(adding) || files.exists(aside))) {
-            throw new IOException("The job's file " + (stored.isEmpty() ? list : lost.iterator().next()) + " is gone or cut short,"
-                    + " and others may have joined the old output, in " + (files.exists(aside) ? aside : destination)
-                    + ". To give the job up, save what you need from there, and remove " + control + ".");
+        String damage = (stored.isEmpty() ? list : lost.iterator().next()) + " is gone or cut short";
+        if (!begun) {
+            throw new FileNotFoundException(
+                    "The job's hidden file " + damage + ", so " + destination + " is left as it was.");
+        } else if (files.exists(adding) || files.exists(aside)) {
+            Path old = files.exists(aside) ? aside : destination;
+            throw new IOException("The job's hidden file " + damage + ", and others may have joined the old output, in "
+                    + old + ". To give the job up, save what you need from there, and remove " + control + ".");
         }
     }
 
@@ -359,7 +362,8 @@ final class SiblingDirectory implements Place {
     private void removeFound(Set<String> lost, Properties listed, Path directory) throws IOException {
         for (Iterator<String> each = lost.iterator(); each.hasNext(); ) {
             String file = each.next();
-            if (files.length(Directories.child(directory, file)).orElse(-1) >= Long.parseLong(listed.getProperty(file))) {
+            if (files.length(Directories.child(directory, file)).orElse(-1)
+                    >= Long.parseLong(listed.getProperty(file))) {
                 each.remove();
             }
         }
