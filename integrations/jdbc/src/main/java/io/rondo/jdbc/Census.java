@@ -3,6 +3,7 @@ package io.rondo.jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -35,18 +36,20 @@ record Census(List<String> watched, List<Span> spans, List<Integer> newest, List
         return spans.stream().mapToLong(Span::rows).sum() + newest.size();
     }
 
-    /** The same spans as they are now. If a watched column is gone, the fingerprints are copied. */
+    /** The same spans as they are now. If a watched column is gone, none is watched and the fingerprints are blank. */
     Census repeat(Key key, Clause behind) throws SQLException {
         Ties ties = new Ties(key.relation(), watched);
         List<Span> counted =
                 count(key, Clause.ALWAYS, spans.stream().map(Span::bound).toList());
+        Clause recent = behind.and(above(key, spans));
         if (!ties.canHash()) {
-            return new Census(watched, counted, newest, crowd);
+            int rows = (int) Math.min(Integer.MAX_VALUE, key.relation().count(recent));
+            return new Census(List.of(), counted, Collections.nCopies(rows, 0), List.of());
         }
         return new Census(
                 watched,
                 counted,
-                ties.fingerprints(key, behind.and(above(key, spans))),
+                ties.fingerprints(key, recent),
                 crowd.isEmpty() ? crowd : cells(ties.fingerprints(key, atLastBound(key, spans))));
     }
 
@@ -62,7 +65,10 @@ record Census(List<String> watched, List<Span> spans, List<Integer> newest, List
             boolean other = !crowd.get(cell + 1).equals(earlier.crowd.get(cell + 1));
             inCrowd += more == 0 && other ? 1 : Math.max(0, more);
         }
-        return Math.max(inSpans, inCrowd) + Ties.without(newest, earlier.newest).size();
+        long inNewest = watched.isEmpty()
+                ? Math.max(0, newest.size() - earlier.newest.size())
+                : Ties.without(newest, earlier.newest).size();
+        return Math.max(inSpans, inCrowd) + inNewest;
     }
 
     /** The census for a later position, whose rows {@code behind} include this one's. */

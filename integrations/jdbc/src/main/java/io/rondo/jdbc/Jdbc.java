@@ -136,9 +136,9 @@ public final class Jdbc {
 
     /**
      * Reads the rows that no committed run has read, by a column whose values rise, such as a generated id or the time of
-     * a change. Rows with equal values may come in different runs, and a row that changes while it has the greatest time
-     * comes again. Rows with a time beyond the database's clock wait. The position is committed by the same decision as
-     * the job's outputs.
+     * a change. Rows with equal values may come in different runs, and a row that changes while it has the greatest value
+     * comes again with a warning, unless that is an id or a time with a fraction of a second. Rows with a time beyond
+     * the database's clock wait. The position is committed by the same decision as the job's outputs.
      *
      * <p>A row that appears below the position is never read, and the next run warns of it. In PostgreSQL and MariaDB
      * the submission therefore waits for open transactions that may commit one, and is refused if they last for 30

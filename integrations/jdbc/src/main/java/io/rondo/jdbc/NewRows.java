@@ -154,10 +154,18 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         Clause atGreatest = key.compared("=", greatest);
         boolean alone = hasOneRowOfId(key, atGreatest);
         Ties watched = Ties.ofRecord(relation, all.type());
-        // Without a primary key, any column may be what tells two rows apart.
-        Ties ties = alone || !relation.primaryKey().isEmpty() ? watched : Ties.ofAllColumns(relation);
+        boolean fine = isFineTime(greatest.get(0));
+        Ties ties;
+        if (relation.primaryKey().isEmpty()) { // so any column may be what tells two rows apart
+            ties = alone ? watched : Ties.ofAllColumns(relation);
+        } else { // an update that sets a fine time anew leaves the position, so a row that stays is not read again
+            ties = fine ? Ties.ofPrimaryKey(relation) : watched;
+        }
         Census census = stored.isPresent() ? checkPassed(key, stored.get()) : Census.EMPTY;
         Optional<Watermark> last = stored.isPresent() ? Optional.of(resumed(key, stored.get(), ties)) : stored;
+        if (last.isPresent()) {
+            warnOfChanges(key, last.get());
+        }
         Clause ahead = ahead(key, last);
         Clause atLast = last.map(mark -> mark.at(key)).orElse(NEVER);
         Clause below = ahead.and(key.compared("<", greatest));
@@ -167,7 +175,7 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         List<Long> tied = ties.hashes(ahead.and(atGreatest), MAX_TIES + 1);
         List<Long> taken = Ties.without(tied, seenAtGreatest);
         boolean tooMany = tied.size() > MAX_TIES;
-        boolean closed = tooMany ? FINE_TIME.matcher(greatest.get(0)).find() : tied.size() == 1 && isId(key, greatest);
+        boolean closed = tooMany ? fine : tied.size() == 1 && isId(key, greatest);
         boolean heldBack = tooMany && !closed;
         boolean unhashed = tooMany || closed;
         if (heldBack) {
@@ -193,7 +201,8 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
                 closed ? Optional.empty() : Optional.of(heldBack ? seenAtGreatest : tied),
                 passed.rows(),
                 ties.identity(),
-                Optional.of(passed));
+                Optional.of(passed),
+                unhashed ? Versions.NONE : Versions.of(watched, atGreatest, MAX_TIES));
         // The next run takes an id's only row for read, so this one must read it even if its hash has changed.
         Clause byHash = seenAtGreatest.isEmpty() && alone
                 ? atGreatest
@@ -213,6 +222,32 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
             splits.add(new RowRange(i, rows.and(ranges.get(i)), share, order, snapshot, own));
         }
         return Optional.of(new Increment<>(splits, next.text()));
+    }
+
+    private static boolean isFineTime(String value) {
+        return FINE_TIME.matcher(value).find();
+    }
+
+    /**
+     * Reports rows that were read with the position's value and have changed. A coarse value may be the time of both
+     * changes or that of the row's creation, and only the user knows which.
+     */
+    private void warnOfChanges(Key key, Watermark last) throws SQLException {
+        Ties watched =
+                new Ties(key.relation(), last.census().orElse(Census.EMPTY).watched());
+        long changed = last.versions().changed(watched, last.at(key));
+        if (changed == 0) {
+            return;
+        }
+        String rows = "rows that were read have changed while their " + column + " has stayed at the position "
+                + Clause.textOf(last.value());
+        if (isFineTime(last.value())) {
+            warn(rows + " (" + changed + " of them). No run reads them again. To follow updates, read by the time of"
+                    + " the change.");
+        } else {
+            warn(rows + ", and are read again (" + changed + " of them). An output that is appended to gets them twice;"
+                    + " to avoid that, upsert, or read by an id.");
+        }
     }
 
     /** The position with the hashes that its rows have in this run's columns. */

@@ -37,18 +37,25 @@ record Ties(Relation relation, List<String> identity) {
                 relation, relation.columns().stream().map(SourceColumn::sql).toList());
     }
 
+    /** Has no columns if there is no such key. */
+    static Ties ofPrimaryKey(Relation relation) throws SQLException {
+        return new Ties(relation, relation.primaryKey());
+    }
+
     /** Those of a position. One that names no columns has hashed only the primary key, if there is one. */
     static Ties of(Relation relation, Watermark position) throws SQLException {
         if (!position.hashed().isEmpty()) {
             return new Ties(relation, position.hashed());
         }
-        List<String> primary = relation.primaryKey();
-        return primary.isEmpty() ? ofAllColumns(relation) : new Ties(relation, primary);
+        Ties primary = ofPrimaryKey(relation);
+        return primary.identity.isEmpty() ? ofAllColumns(relation) : primary;
     }
 
-    /** False if a column has been dropped or renamed. */
+    /** False if a column has been dropped or renamed. A primary key may be invisible to {@code SELECT *}. */
     boolean canHash() throws SQLException {
-        return ofAllColumns(relation).identity.containsAll(identity);
+        List<String> present = new ArrayList<>(ofAllColumns(relation).identity);
+        present.addAll(relation.primaryKey());
+        return present.containsAll(identity);
     }
 
     /** The hashes of the rows that meet a condition; at most so many. */
@@ -61,6 +68,11 @@ record Ties(Relation relation, List<String> identity) {
     /** The same for those that are not among the seen. */
     List<Long> unseen(Clause where, List<Long> seen, int most) throws SQLException {
         return without(hashes(where, seen.size() + most), seen);
+    }
+
+    /** How many of the seen rows meet a condition. */
+    long countSeen(Clause where, List<Long> seen) throws SQLException {
+        return rehashed(where, seen, new Ties(relation, List.of())).size();
     }
 
     /** The hashes that seen rows have in other columns. */

@@ -25,14 +25,22 @@ import java.util.stream.Stream;
  * @param passed how many rows there were that later runs no longer look at
  * @param hashed the columns of the hashes; none in a position of release 0.3.0
  * @param census of the passed rows; empty in such a position
+ * @param versions of the rows that are seen; none in such a position
  */
-record Watermark(String value, Optional<List<Long>> seen, long passed, List<String> hashed, Optional<Census> census) {
+record Watermark(
+        String value,
+        Optional<List<Long>> seen,
+        long passed,
+        List<String> hashed,
+        Optional<Census> census,
+        Versions versions) {
     /** The text for a table of which nothing has been read. */
     static final String NONE = "none";
 
     private static final String ALL = "all";
     private static final Pattern TEXT = Pattern.compile("(?s)up to (\\w+:.*); passed=(\\d{1,18}); seen=(all|[0-9a-f,]*)"
-            + "(?:; hashed=([^;]+); watched=([^;]+); spans=([^;]*); newest=([^;]*); crowd=([^;]*))?");
+            + "(?:; hashed=([^;]+); watched=([^;]+); spans=([^;]*); newest=([^;]*); crowd=([^;]*)"
+            + "; keys=([0-9a-f,]*); versions=([0-9a-f,]*))?");
 
     static Watermark parse(String text) {
         Matcher parts = TEXT.matcher(text);
@@ -44,7 +52,7 @@ record Watermark(String value, Optional<List<Long>> seen, long passed, List<Stri
                 parts.group(1),
                 Optional.of(parts.group(3))
                         .filter(hashes -> !hashes.equals(ALL))
-                        .map(hashes -> items(hashes, HexFormat::fromHexDigitsToLong)),
+                        .map(Watermark::hashes),
                 Long.parseLong(parts.group(2)),
                 hasCensus ? items(parts.group(4), Watermark::decoded) : List.of(),
                 hasCensus
@@ -53,17 +61,18 @@ record Watermark(String value, Optional<List<Long>> seen, long passed, List<Stri
                                 items(parts.group(6), Watermark::span),
                                 ints(parts.group(7)),
                                 ints(parts.group(8))))
-                        : Optional.empty());
+                        : Optional.empty(),
+                hasCensus ? new Versions(hashes(parts.group(9)), hashes(parts.group(10))) : Versions.NONE);
     }
 
     String text() {
         return "up to " + value + "; passed=" + passed + "; seen="
-                + seen.map(hashes -> list(hashes, hash -> HexFormat.of().toHexDigits(hash.longValue())))
-                        .orElse(ALL)
+                + seen.map(Watermark::hex).orElse(ALL)
                 + census.map(rows -> "; hashed=" + list(hashed, Watermark::encoded) + "; watched="
                                 + list(rows.watched(), Watermark::encoded) + "; spans="
                                 + list(rows.spans(), span -> span.rows() + ":" + encoded(span.bound())) + "; newest="
-                                + base64(rows.newest()) + "; crowd=" + base64(rows.crowd()))
+                                + base64(rows.newest()) + "; crowd=" + base64(rows.crowd()) + "; keys="
+                                + hex(versions.keys()) + "; versions=" + hex(versions.rows()))
                         .orElse("");
     }
 
@@ -73,6 +82,14 @@ record Watermark(String value, Optional<List<Long>> seen, long passed, List<Stri
 
     private static <T> String list(List<T> items, Function<T, String> text) {
         return items.stream().map(text).collect(Collectors.joining(","));
+    }
+
+    private static List<Long> hashes(String hex) {
+        return items(hex, HexFormat::fromHexDigitsToLong);
+    }
+
+    private static String hex(List<Long> hashes) {
+        return list(hashes, hash -> HexFormat.of().toHexDigits(hash.longValue()));
     }
 
     private static Census.Span span(String text) {
@@ -100,7 +117,7 @@ record Watermark(String value, Optional<List<Long>> seen, long passed, List<Stri
     }
 
     Watermark withSeen(Optional<List<Long>> hashes) {
-        return new Watermark(value, hashes, passed, hashed, census);
+        return new Watermark(value, hashes, passed, hashed, census, versions);
     }
 
     Clause at(Key key) {

@@ -62,7 +62,10 @@ class BusyTablesTest {
 
         void follow() throws Exception {
             List<Order> rows = runs.nextInSnapshot();
-            warnings.addAll(runs.warnings);
+            // That a row comes again neither is a false alarm nor excuses a loss.
+            runs.warnings.stream()
+                    .filter(text -> !text.contains("and are read again"))
+                    .forEach(warnings::add);
             if (!rows.isEmpty()) {
                 upsert(table, Order.class, WriteMode.upsert("id"), rows);
             }

@@ -162,12 +162,62 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(1, 2), runs.next());
         for (int n : List.of(3, 1, 3)) {
             sql(kind, "UPDATE orders SET n = " + n + " WHERE id = 1");
-            assertEquals(List.of(n), runs.next());
+            assertEquals(List.of(n), runs.nextWarning("are read again (1 of them)"));
         }
         sql(kind, "UPDATE orders SET note = 'not read'; ALTER TABLE orders ADD COLUMN more int");
         assertEquals(List.of(), runs.next());
         sql(kind, "UPDATE orders SET n = 4 WHERE id = 2; INSERT INTO orders (id, n, k) VALUES (5, 5, '2024-01-02')");
-        assertEquals(List.of(4, 5), runs.next());
+        assertEquals(List.of(4, 5), runs.nextWarning("are read again (1 of them)"));
+        sql(kind, "DELETE FROM orders WHERE id = 5; INSERT INTO orders (id, n, k) VALUES (6, 6, '2024-01-02')");
+        assertEquals(List.of(6), runs.next());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRowWithAFineTimeIsReadOnceAndItsChangeIsReported(Kind kind) throws Exception {
+        String insert = "INSERT INTO orders (id, n, k) VALUES ";
+        Runs runs = orders(kind, timeType(kind), "VALUES (1, 1, '2024-01-01 10:00:00.25')");
+        assertEquals(List.of(1), runs.next());
+        sql(kind, "UPDATE orders SET n = -1");
+        assertEquals(List.of(), runs.nextWarning("No run reads them again"));
+        sql(kind, insert + "(2, 2, '2024-01-01 10:00:00.25')");
+        assertEquals(List.of(2), runs.nextWarning("No run reads them again"));
+        assertEquals(List.of(), runs.next());
+        // The position's own time decides, whatever the next one is like.
+        sql(kind, "UPDATE orders SET n = -2 WHERE id = 2; " + insert + "(3, 3, '2024-01-01 10:00:01')");
+        assertEquals(List.of(3), runs.nextWarning("No run reads them again"));
+        sql(kind, "UPDATE orders SET n = -3 WHERE id = 3; " + insert + "(4, 4, '2024-01-01 10:00:01.5')");
+        assertEquals(List.of(-3, 4), runs.nextWarning("are read again"));
+        sql(kind, insert + "(5, 5, '2024-01-01 10:00:02.5')");
+        assertEquals(List.of(-5), runs.next(() -> databases.client(kind, "UPDATE orders SET n = -5 WHERE id = 5;")));
+    }
+
+    @Test
+    void anInvisiblePrimaryKeyTellsRowsApart() throws Exception {
+        Kind kind = Kind.MARIADB;
+        sql(
+                kind,
+                "CREATE TABLE visits (id int INVISIBLE AUTO_INCREMENT PRIMARY KEY, n int, k date);"
+                        + " INSERT INTO visits VALUES (1, '2024-01-01'), (2, '2024-01-02')");
+        Runs runs = new Runs(jdbc(kind), "visits");
+        assertEquals(List.of(1, 2), runs.next());
+        assertEquals(List.of(), runs.next());
+        sql(kind, "INSERT INTO visits VALUES (2, '2024-01-02')");
+        assertEquals(List.of(2), runs.next());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLateRowIsReportedThoughAColumnHasBeenRenamed(Kind kind) throws Exception {
+        record Noted(int n, Optional<String> note) {}
+        Runs runs = orders(kind, "int UNIQUE", "VALUES (1, 1, 1), (3, 3, 3)");
+        IncrementalRuns<Noted> before = new IncrementalRuns<>(jdbc(kind), "orders", "k", Noted.class);
+        assertEquals(2, before.next(() -> null).size());
+        sql(kind, "ALTER TABLE orders RENAME COLUMN note TO remark");
+        assertEquals(List.of(), runs.from(before.position.orElseThrow()).next());
+        sql(kind, "INSERT INTO orders (id, n, k) VALUES (2, 2, 2), (4, 4, 4)");
+        assertEquals(List.of(4), runs.nextWarning("below the position 3 (at least 1)"));
+        assertEquals(List.of(), runs.next());
     }
 
     @ParameterizedTest
@@ -183,7 +233,7 @@ class ReadIncrementsTest extends ReadDatabases {
         runs = orders(kind, "bigint", "VALUES (1, 1, 1700000000)");
         assertEquals(List.of(1), runs.next());
         sql(kind, "UPDATE orders SET n = 2");
-        assertEquals(List.of(2), runs.next(), "a number that is no id may count seconds");
+        assertEquals(List.of(2), runs.nextWarning("are read again"), "a number that is no id may count seconds");
     }
 
     @ParameterizedTest
@@ -265,7 +315,7 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, '2024-01-02')");
         assertEquals(List.of(3), runs.next());
         sql(kind, "UPDATE orders SET n = 4 WHERE id = 2");
-        assertEquals(List.of(4), runs.next());
+        assertEquals(List.of(4), runs.nextWarning("are read again"));
 
         runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2205-01-01')")
                 .from("up to text:2205-01-01; passed=1; seen=" + seen);
