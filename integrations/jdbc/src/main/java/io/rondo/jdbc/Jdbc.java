@@ -141,8 +141,8 @@ public final class Jdbc {
      * the database's clock wait. The position is committed by the same decision as the job's outputs.
      *
      * <p>A row that appears below the position is never read, and the next run warns of it. In PostgreSQL and MariaDB
-     * the submission therefore waits for open transactions that may commit one, and is refused if they last for 30
-     * seconds.
+     * the submission therefore waits for open transactions that may commit one, and is refused if none of them ends
+     * for 30 seconds.
      *
      * @param column has no nulls, and best an index
      * @param position where the position is kept: a path of its own, as that of an output

@@ -108,18 +108,28 @@ final class OpenWriters {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    /**
+     * Gives up when a wait has brought no progress. One look at a large table may take longer than that wait.
+     *
+     * @param open says what is left, which never grows
+     */
     private static void await(Database database, Callable<List<String>> open) throws Exception {
         Duration patience = database.limits().patience();
         Duration longest = patience.compareTo(LONGEST_WAIT) < 0 ? patience : LONGEST_WAIT;
-        long beginning = System.nanoTime();
         Outage pauses = new Outage(database);
-        for (List<String> left = open.call(); !left.isEmpty(); left = open.call()) {
-            if (System.nanoTime() - beginning >= longest.toNanos()) {
+        List<String> left = open.call();
+        long progress = System.nanoTime();
+        while (!left.isEmpty()) {
+            pauses.pause();
+            List<String> before = left;
+            left = open.call();
+            if (!left.containsAll(before)) {
+                progress = System.nanoTime();
+            } else if (System.nanoTime() - progress >= longest.toNanos()) {
                 throw new IllegalPlan("After " + longest.toSeconds() + " s a transaction is still open ("
                         + String.join(", ", left) + "). It may commit rows below the newest, which no later run would"
                         + " read. Nothing was read; run the job again when it has ended.");
             }
-            pauses.pause();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.tests.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -338,6 +340,32 @@ class ReadIncrementsTest extends ReadDatabases {
                 assertEquals(2, runs.next().size(), "a row that moves ahead is not waited for");
                 slow.rollback();
             }
+        }
+    }
+
+    /** With no patience at all, every look at the table takes longer than the wait may last. */
+    @Test
+    void inMariaDbTheWaitGoesOnWhileTransactionsEnd() throws Exception {
+        Kind kind = Kind.MARIADB;
+        orders(kind, "int", "VALUES (3, 3, 3)");
+        String url = databases.url(kind);
+        Jdbc watched = Jdbc.database(url + "&socketFactory=" + WatchedSockets.class.getName());
+        try (Connection first = DriverManager.getConnection(url);
+                Connection second = DriverManager.getConnection(url)) {
+            List<Connection> open = List.of(first, second);
+            for (int n = 1; n <= open.size(); n++) {
+                open.get(n - 1).setAutoCommit(false);
+                Clients.sql(open.get(n - 1), "INSERT INTO orders (id, n, k) SELECT " + n + ", " + n + ", " + n);
+            }
+            AtomicInteger looks = new AtomicInteger();
+            WatchedSockets.beforeRequest = (request, socket) -> {
+                if (request.contains("READ UNCOMMITTED") && looks.incrementAndGet() > 1) {
+                    assertDoesNotThrow(open.get(looks.get() - 2)::commit);
+                }
+            };
+            assertEquals(upTo(3), new Runs(watched.retryFor(Duration.ZERO), "orders").next());
+        } finally {
+            WatchedSockets.beforeRequest = (request, socket) -> {};
         }
     }
 

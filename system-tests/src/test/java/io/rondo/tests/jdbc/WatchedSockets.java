@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import javax.net.SocketFactory;
 
-/** Sockets for PostgreSQL's driver that let a test act just before a request is sent. */
+/** Sockets for a database's driver that let a test act just before a request is sent. */
 public final class WatchedSockets extends SocketFactory {
     /** Static, since the driver makes the factory from its name. */
     static volatile Runnable beforeCommit = () -> {};
