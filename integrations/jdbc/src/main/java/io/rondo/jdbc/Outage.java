@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-/** One wait for a database that is full, starting or out of reach. Its time runs from the first failure. */
+/** One wait for a database that is full, starting, locked or out of reach. Its time runs from the first failure. */
 final class Outage {
     /** PostgreSQL has too many connections, is shutting down, has crashed, or is starting. */
     private static final Set<String> BUSY_STATES = Set.of("53300", "57P01", "57P02", "57P03");
@@ -18,6 +18,12 @@ final class Outage {
 
     private static final Set<String> BUSY_CODE_STATES = Set.of("08004", "42000", "HY000", "08S01");
     private static final int KILLED_CODE = 1927;
+
+    /** PostgreSQL has ended a deadlock, or a wait for a lock. */
+    private static final Set<String> LOCK_STATES = Set.of("40P01", "55P03");
+
+    /** The same in MariaDB, as state and code. */
+    private static final Set<String> LOCK_CODES = Set.of("40001 1213", "HY000 1205");
 
     /** SQLite's errors have no state, and PgBouncer's all have the same. */
     private static final Pattern BUSY_WORDS = Pattern.compile(
@@ -52,6 +58,8 @@ final class Outage {
     static boolean passes(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         return isBusy(e)
+                || LOCK_STATES.contains(state)
+                || LOCK_CODES.contains(state + " " + e.getErrorCode())
                 || (state.startsWith("08") && !isRefusedLogin(e))
                 || (state.equals("70100") && e.getErrorCode() == KILLED_CODE)
                 || e instanceof SQLRecoverableException;

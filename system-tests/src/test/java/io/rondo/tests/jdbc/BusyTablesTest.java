@@ -3,20 +3,17 @@ package io.rondo.tests.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BusyTablesTest {
     private static final int RUNS = Integer.getInteger("rondo.runs", 12);
     private static final int RUNS_PER_CHECK = 4;
-    private static final int ATTEMPTS = 4;
 
     private static WrittenDatabases databases;
 
@@ -156,25 +152,8 @@ class BusyTablesTest {
     private static <R> void commit(Job<R> job, List<R> rows, Runnable beforeStep) throws Exception {
         String receipt = job.stage(rows);
         beforeStep.run();
-        again(() -> job.prepare(receipt));
+        job.prepare(receipt);
         beforeStep.run();
-        again(() -> {
-            job.publish();
-            return null;
-        });
-    }
-
-    /** Repeats a step that has lost a deadlock, as the engine does. */
-    private static void again(Callable<?> step) throws Exception {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                step.call();
-                return;
-            } catch (SQLException | IllegalPlan e) {
-                if (attempt == ATTEMPTS || !e.getMessage().contains("Deadlock found")) {
-                    throw e;
-                }
-            }
-        }
+        job.publish();
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.tests.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -303,6 +304,11 @@ class WritingTest {
 
     /** Runs a step while another transaction holds a change, and commits that once the step waits for it. */
     private void beside(String change, Callable<?> step) throws Exception {
+        beside(change, step, "SELECT 1");
+    }
+
+    /** @param last what that transaction does while the step waits */
+    private void beside(String change, Callable<?> step, String last) throws Exception {
         String waiting = schema.kind().isPostgres()
                 ? "SELECT 1 FROM pg_locks WHERE NOT granted"
                 : "SELECT 1 FROM information_schema.global_status WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'"
@@ -318,9 +324,50 @@ class WritingTest {
             while (!task.isDone() && Clients.sql(watcher, waiting).isEmpty()) {
                 LockSupport.parkNanos(2_000_000);
             }
+            Clients.sql(other, last);
             other.commit();
         }
         task.get();
+    }
+
+    /** The server rolls back the transaction that has changed fewer rows. */
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MARIADB_AS_MYSQL"})
+    void aTrialThatLosesADeadlockIsRepeated(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("CREATE TABLE ballast (n int)");
+        try (Job<Sale> job = job(WriteMode.upsert("id").adding("amount"))) {
+            beside(
+                    "INSERT INTO ballast SELECT seq FROM seq_1_to_1000; UPDATE sales SET amount = 200 WHERE id = 2",
+                    () -> job.prepare(List.of(sale(1, "NL", 1), sale(2, "BE", 2))),
+                    "UPDATE sales SET amount = 100 WHERE id = 1");
+            job.publish();
+        }
+        assertSales("1 NL 101 old", "2 BE 202 old");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void aTrialWhoseWaitForALockTimesOutIsRepeated(Kind kind) throws Exception {
+        use(kind);
+        String url = schema.url() + "&socketFactory=" + WatchedSockets.class.getName()
+                + (kind.isPostgres() ? "&options=-c%20lock_timeout=20" : "&sessionVariables=innodb_lock_wait_timeout=0");
+        WriteMode add = WriteMode.upsert("id").adding("amount");
+        try (Job<Sale> job = new Job<>(Jdbc.database(url).table("sales", Sale.class, add));
+                Connection other = DriverManager.getConnection(schema.url())) {
+            String receipt = job.stage(List.of(sale(1, "NL", 1)));
+            other.setAutoCommit(false);
+            Clients.sql(other, "UPDATE sales SET amount = 100 WHERE id = 1");
+            WatchedSockets.beforeRequest = (request, socket) -> {
+                if (request.contains("ROLLBACK")) {
+                    assertDoesNotThrow(other::commit);
+                }
+            };
+            job.prepare(receipt).publish();
+        } finally {
+            WatchedSockets.beforeRequest = (request, socket) -> {};
+        }
+        assertSales("1 NL 101 old", "2 BE 20 old");
     }
 
     /** The change meets the transaction that counts: the prepared one, or that after the decision. */
