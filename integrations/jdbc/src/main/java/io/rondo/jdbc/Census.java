@@ -123,23 +123,21 @@ record Census(List<String> watched, List<Span> spans, List<Integer> newest, List
         return List.of(spans.get(spans.size() - 1).bound());
     }
 
-    /** One scan counts all spans. */
+    /** Each span is a range of the index, and one statement sees them all at one moment. */
     private static List<Span> count(Key key, Clause rows, List<String> bounds) throws SQLException {
         if (bounds.isEmpty()) {
             return List.of();
         }
-        Clause span = Clause.of("CASE");
+        Clause query = Clause.of("");
+        Clause after = rows;
         for (int i = 0; i < bounds.size(); i++) {
-            span = span.plus(" WHEN ")
-                    .plus(key.compared("<=", List.of(bounds.get(i))))
-                    .plus(" THEN " + i);
+            List<String> bound = List.of(bounds.get(i));
+            query = query.plus(i == 0 ? "" : " UNION ALL ")
+                    .plus(key.relation().select(Clause.of(i + ", COUNT(*)"), after.and(key.compared("<=", bound))));
+            after = key.compared(">", bound);
         }
-        Clause counted = rows.and(key.compared("<=", List.of(bounds.get(bounds.size() - 1))));
         long[] counts = new long[bounds.size()];
-        Clause.of("SELECT rondo_span, COUNT(*) FROM (")
-                .plus(key.relation().select(span.plus(" END AS rondo_span"), counted))
-                .plus(") spans GROUP BY rondo_span")
-                .query(key.relation().session(), row -> counts[row.getInt(1)] = row.getLong(2));
+        query.query(key.relation().session(), row -> counts[row.getInt(1)] = row.getLong(2));
         return IntStream.range(0, counts.length)
                 .mapToObj(i -> new Span(bounds.get(i), counts[i]))
                 .toList();
