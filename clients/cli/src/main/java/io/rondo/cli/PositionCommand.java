@@ -19,6 +19,7 @@ import io.rondo.engine.planner.PathResolution;
 import io.rondo.engine.planner.PositionDirectory;
 import io.rondo.engine.position.ConsumedFiles;
 import io.rondo.engine.position.Position;
+import io.rondo.engine.position.SourceTexts;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -90,7 +91,7 @@ final class PositionCommand extends ClusterCommand {
                         ? "The position " + directory + " is that of the run of " + position.time() + "."
                         : "There is no position at " + directory + ", so the next run reads everything.");
         position.sources().forEach((owner, at) -> {
-            text.add("  " + owner + ": " + at);
+            text.add("  " + owner + ": " + SourceTexts.brief(at));
             inputs.add(new JsonObject().with("input", owner).with("at", at));
         });
         position.files()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.position.SourceTexts;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.database.Clients;
 import io.rondo.tests.jdbc.Databases.Kind;
@@ -304,6 +305,15 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.nextWarning("at or below the position"));
         sql(kind, "UPDATE orders SET n = id; INSERT INTO orders (id, n, k) VALUES (0, 0, " + time + ")");
         assertEquals(List.of(), runs.nextWarning("at or below the position"));
+    }
+
+    @Test
+    void peopleAreShownOnlyThePositionsValue() throws Exception {
+        Runs runs = orders(Kind.SQLITE, "text", "VALUES (1, 1, 'a'), (2, 2, 'b; passed=1; seen=')");
+        assertEquals(List.of(1, 2), runs.next());
+        assertEquals("b; passed=1; seen=", SourceTexts.brief(runs.runs.position.orElseThrow()));
+        assertEquals("2024-01-02", SourceTexts.brief("up to text:2024-01-02; passed=1; seen=1bb32095d76e7176"));
+        assertEquals("offset:7; part=2", SourceTexts.brief("offset:7; part=2"));
     }
 
     /** The texts are those that release 0.3.0 has stored for these rows. */

@@ -16,6 +16,7 @@ import io.rondo.engine.planner.InputFiles.Found;
 import io.rondo.engine.position.ConsumedFiles;
 import io.rondo.engine.position.Position;
 import io.rondo.engine.position.PositionPiece;
+import io.rondo.engine.position.SourceTexts;
 import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.storage.Storage;
@@ -179,8 +180,8 @@ final class Increments {
             next.sources().put(owner, increment.position());
             boolean any = !increment.splits().isEmpty();
             String summary = Quantities.count(increment.splits().size(), "new split")
-                    + from.map(text -> " after " + text).orElse(" from the start")
-                    + (any ? ", up to " + increment.position() : "");
+                    + from.map(text -> " after " + SourceTexts.brief(text)).orElse(" from the start")
+                    + (any ? ", up to " + SourceTexts.brief(increment.position()) : "");
             return new News(source.name(), path, reserved, any, summary, List.of());
         }
     }
