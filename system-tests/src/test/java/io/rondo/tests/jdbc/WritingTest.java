@@ -351,7 +351,9 @@ class WritingTest {
     void aTrialWhoseWaitForALockTimesOutIsRepeated(Kind kind) throws Exception {
         use(kind);
         String url = schema.url() + "&socketFactory=" + WatchedSockets.class.getName()
-                + (kind.isPostgres() ? "&options=-c%20lock_timeout=20" : "&sessionVariables=innodb_lock_wait_timeout=0");
+                + (kind.isPostgres()
+                        ? "&options=-c%20lock_timeout=20"
+                        : "&sessionVariables=innodb_lock_wait_timeout=0");
         WriteMode add = WriteMode.upsert("id").adding("amount");
         try (Job<Sale> job = new Job<>(Jdbc.database(url).table("sales", Sale.class, add));
                 Connection other = DriverManager.getConnection(schema.url())) {
