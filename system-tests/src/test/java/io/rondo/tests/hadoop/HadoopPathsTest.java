@@ -134,7 +134,8 @@ class HadoopPathsTest {
     /** Leaves its number of lines at a path that the driver has chosen. */
     public static final class Totalling extends Mapper<Object, Text, Text, LongWritable> {
         @Override
-        public void run(Context context) throws IOException, InterruptedException {
+        public void run(Mapper<Object, Text, Text, LongWritable>.Context context)
+                throws IOException, InterruptedException {
             long lines = 0;
             while (context.nextKeyValue()) {
                 lines++;
