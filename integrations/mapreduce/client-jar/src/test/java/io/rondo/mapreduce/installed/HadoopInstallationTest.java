@@ -94,7 +94,8 @@ class HadoopInstallationTest {
         Settings settings = Settings.of(
                 Map.of("rondo.session-timeout", "20s", "rondo.worker-timeout", "60s", "rondo.drain-timeout", "0s"));
         cluster = ProcessCluster.startWithCertificates(
-                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings), Machines.here("127.0.0.1"));
+                new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings),
+                Machines.here("127.0.0.1"));
         try (Authority authority = Authority.open(cluster.authority())) {
             authority.renew(Holder.person("ann"), Authority.DEFAULT_LIFETIME);
             authority.renew(Holder.person("bob"), Authority.DEFAULT_LIFETIME);
