@@ -22,6 +22,7 @@ final class HadoopMain {
 
     private static final String OWN_OUTPUT = "Its output format decides what happens to an existing output.";
     private static final String OWN_INPUT = "Its input format decides what is read, and how.";
+    private static final String OWN_WARNINGS = "Its jobs log warnings as on Hadoop.";
 
     /** Options and settings that have no meaning for such a class, with what to do instead. */
     private static final Map<String, String> OPTIONS = new TreeMap<>(Map.ofEntries(
@@ -33,7 +34,7 @@ final class HadoopMain {
             Map.entry("incremental", OWN_INPUT),
             Map.entry("changed-files", OWN_INPUT),
             Map.entry("min-age", OWN_INPUT),
-            Map.entry("fail-on-warning", "Its jobs log warnings as on Hadoop."),
+            Map.entry("fail-on-warning", OWN_WARNINGS),
             Map.entry("explain", "Its jobs are known only when it runs."),
             Map.entry(
                     "detach",
@@ -41,17 +42,18 @@ final class HadoopMain {
             Map.entry(
                     "json", "Standard output is its own. On a cluster, bin/jobs --json show JOB describes each job.")));
 
-    private static final Map<SettingKey, String> SETTINGS = new TreeMap<>(Map.of(
-            SettingKey.REDUCERS, "Set mapreduce.job.reduces.",
-            SettingKey.SPLIT_SIZE, "Set mapreduce.input.fileinputformat.split.maxsize and .minsize.",
-            SettingKey.OUTPUT_COMPRESSION, "Set mapreduce.output.fileoutputformat.compress.",
-            SettingKey.INPUT_COMPRESSION, OWN_INPUT,
-            SettingKey.CSV, OWN_INPUT,
-            SettingKey.REJECTS, OWN_INPUT,
-            SettingKey.MAX_REJECTS, OWN_INPUT,
-            SettingKey.INCREMENTAL, OWN_INPUT,
-            SettingKey.CHANGED_FILES, OWN_INPUT,
-            SettingKey.MIN_AGE, OWN_INPUT));
+    private static final Map<SettingKey, String> SETTINGS = new TreeMap<>(Map.ofEntries(
+            Map.entry(SettingKey.REDUCERS, "Set mapreduce.job.reduces."),
+            Map.entry(SettingKey.SPLIT_SIZE, "Set mapreduce.input.fileinputformat.split.maxsize and .minsize."),
+            Map.entry(SettingKey.OUTPUT_COMPRESSION, "Set mapreduce.output.fileoutputformat.compress."),
+            Map.entry(SettingKey.INPUT_COMPRESSION, OWN_INPUT),
+            Map.entry(SettingKey.CSV, OWN_INPUT),
+            Map.entry(SettingKey.REJECTS, OWN_INPUT),
+            Map.entry(SettingKey.MAX_REJECTS, OWN_INPUT),
+            Map.entry(SettingKey.INCREMENTAL, OWN_INPUT),
+            Map.entry(SettingKey.CHANGED_FILES, OWN_INPUT),
+            Map.entry(SettingKey.MIN_AGE, OWN_INPUT),
+            Map.entry(SettingKey.FAIL_ON_WARNING, OWN_WARNINGS)));
 
     private HadoopMain() {}
 

@@ -39,9 +39,17 @@ final class JobJson {
         return Json.of(fields(status, outputs)
                 .with(
                         "warnings",
-                        Stream.concat(Warnings.ofCommand().stream(), CountedWarnings.of(status.counters()).stream())
+                        Stream.concat(Warnings.ofCommand().stream(), warnings(status))
                                 .distinct()
                                 .toList()));
+    }
+
+    private static Stream<String> warnings(JobStatus status) {
+        return Stream.concat(
+                        CountedWarnings.of(status.counters()).stream(),
+                        Stream.ofNullable(status.failure())
+                                .flatMap(failure -> Warnings.inFailure(failure.message()).stream()))
+                .distinct();
     }
 
     private static JsonObject fields(JobStatus status, List<OutputTarget> outputs) {
@@ -75,7 +83,7 @@ final class JobJson {
         if (status.counters().containsKey(CounterNames.REJECTED_ROWS)) {
             fields.with("rejects", status.counters().get(CounterNames.REJECTED_ROWS));
         }
-        fields.with("warnings", CountedWarnings.of(status.counters()));
+        fields.with("warnings", warnings(status).toList());
         if (IdleRuns.isIdle(status.job())) {
             fields.with("nothingNew", true);
         }

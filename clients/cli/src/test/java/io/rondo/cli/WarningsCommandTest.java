@@ -50,7 +50,9 @@ class WarningsCommandTest {
     @Test
     void aLateRowThatReplacesItsDay() throws IOException {
         put("2.csv", "2,tue\n3,mon");
-        assertTrue(load(ExitCode.FAILED, "--fail-on-warning").json().contains("\"code\":\"warning\""));
+        String failure = load(ExitCode.FAILED, "--fail-on-warning").json();
+        assertTrue(failure.contains("\"code\":\"warning\""), failure);
+        assertTrue(failure.contains("\"warnings\":[\"The job replaces the rows in"), failure);
         assertEquals(List.of("1"), ids());
 
         Printed printed = load(ExitCode.SUCCEEDED);

@@ -75,8 +75,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
             report(changes, policy);
         }
         if (!overdue.isEmpty()) {
-            Warnings.give("Not read, as if still being uploaded, but dated more than a day from now: " + some(overdue)
-                    + " Rename such a file if it is whole, or correct its time.");
+            Warnings.give("Not read, as if still being uploaded, but over a day old or a day ahead of the clock: "
+                    + some(overdue) + " If such a file is whole, give it its final name or its right time.");
         }
         warnOfRepeats(files, next, consumed);
         next.keepUnseen(consumed);

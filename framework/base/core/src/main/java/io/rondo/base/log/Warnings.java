@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Warnings {
     private static final int MAX_KEPT = 100;
+    private static final String ADVICE = " To accept the warning, run the job without the option. ";
     private static final ThreadLocal<Watch> WATCH = new ThreadLocal<>();
 
     /** Null unless a command runs. */
@@ -53,6 +55,12 @@ public final class Warnings {
         return kept == null ? List.of() : List.copyOf(kept);
     }
 
+    /** The warnings for which a task has failed, from the message of its failure; empty for any other failure. */
+    public static Optional<String> inFailure(String message) {
+        int advice = message.indexOf(ADVICE);
+        return advice < 0 ? Optional.empty() : Optional.of(message.substring(advice + ADVICE.length()));
+    }
+
     /** @param fails the value of {@code rondo.fail-on-warning} */
     public static Watch watch(boolean fails) {
         Watch watch = new Watch(fails, WATCH.get());
@@ -78,8 +86,8 @@ public final class Warnings {
             if (fails && !all.isEmpty()) {
                 throw RondoException.user(
                         ErrorCode.WARNING.text(),
-                        "--fail-on-warning has stopped the job, and no output or position has changed. To accept the"
-                                + " warning, run the job without the option. " + String.join(" ", all));
+                        "--fail-on-warning has stopped the job, and no output or position has changed." + ADVICE
+                                + String.join(" ", all));
             }
         }
 
