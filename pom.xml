@@ -1067,6 +1067,13 @@
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>
+        <rondo.test.excludedGroups>long</rondo.test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With the profile processes: also its tests tagged "long", for which .ci/run has no time. -->
+      <id>long</id>
+      <properties>
         <rondo.test.excludedGroups/>
       </properties>
     </profile>

@@ -193,11 +193,13 @@ class ArchiveTest {
     }
 
     @Test
+    @Tag("long")
     void hdfsIsLoadedForAPathInAProgramsCode() throws Exception {
         useHdfs("this-java", "");
     }
 
     @Test
+    @Tag("long")
     void aNewerJavaPrintsNoWarning() throws Exception {
         Optional<Path> jdk = NewerJdk.find();
         assumeTrue(jdk.isPresent(), "no JDK newer than 17 is installed");

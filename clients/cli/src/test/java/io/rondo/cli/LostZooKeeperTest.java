@@ -259,6 +259,7 @@ class LostZooKeeperTest {
     }
 
     @Test
+    @Tag("long")
     void anOlderCopyIsDetectedThoughNothingWasDeleted() throws Exception {
         write("/old");
         copyZooKeeper();
@@ -269,6 +270,7 @@ class LostZooKeeperTest {
     }
 
     @Test
+    @Tag("long")
     void anOlderCopyCanBeExportedAndImportedIfThereIsNothingNewer() throws Exception {
         write("/old");
         copyZooKeeper();

@@ -217,6 +217,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Tag("long")
     void aStoppedWorkerHandsItsMapOutputsOverAndNoMapRunsAgain() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/stop-" + round);
@@ -233,6 +234,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Tag("long")
     void aJobPausesWithoutZooKeeperAndContinues() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/zookeeper-" + round);
@@ -258,6 +260,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Tag("long")
     void afterKillingAllProcessesDuringTheCommitALocalOutputAgreesToo() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             Path output = directory.resolve("local/all-" + round);

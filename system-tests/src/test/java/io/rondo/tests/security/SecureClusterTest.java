@@ -514,6 +514,7 @@ class SecureClusterTest {
 
     @Test
     @Order(Integer.MAX_VALUE - 2)
+    @Tag("long")
     void filesAndJobsGoOnWhileStrangersFloodAllPorts() throws Exception {
         assumeTrue(cluster.isolating, "the stranger needs an address of its own");
         work("before the flood");

@@ -40,6 +40,7 @@ class OnSparkTest {
     }
 
     @Test
+    @Tag("long")
     void allAnswersOfTpchAreRight() throws Exception {
         try (Rondo rondo = Rondo.embedded()) { // the generator needs more heap than Spark has here
             rondo.run(Tpch.class, "generate", TpchAnswers.SCALE, directory + "/tables", "--decimals");

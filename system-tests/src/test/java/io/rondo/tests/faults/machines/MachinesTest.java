@@ -170,6 +170,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("long")
     void aJobSurvivesTheLossOfAnyLink() throws Exception {
         aJobOutlives(true, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(14));
@@ -182,6 +183,7 @@ class MachinesTest {
 
     /** The node also holds chunks that are read, and does not answer requests for them. */
     @Test
+    @Tag("long")
     void aJobSurvivesALossOfTheNamespaceLeader() throws Exception {
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(14));
@@ -225,6 +227,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("long")
     void zooKeeperServersCanBeRestartedOneByOneAndAllAtOnce() throws Exception {
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(1);
