@@ -62,7 +62,7 @@ import java.util.stream.Stream;
  * ready, old                     old output set aside     publish: rename ready to NAME
  * ready, adding/out              being added to           publish: move the rest of ready in
  * adding/out, no ready           added to                 publish: rename out to NAME
- * attempts, no ready or out      published, if committed  clean
+ * attempts, no ready or out      published, if committed  clean; refuse if an earlier output has no successor
  * old/out                        set aside too late       clean: rename out to NAME
  * reserved or claim alone        nearly cleaned           clean
  * </pre>
@@ -500,10 +500,8 @@ public final class ForeignOutput implements DirectoryOutput {
             return;
         }
         if (storage.stat(ready()).isEmpty()) {
-            if (storage.stat(attempts()).isPresent() || containsOurs()) {
-                return;
-            }
-            throw new NoSuchFileException(ready()); // a late run must not move what is at the destination now
+            requirePublished();
+            return;
         }
         requireWhole();
         Optional<Entry> present = overwrite ? storage.stat(destination) : Optional.empty();
@@ -522,6 +520,27 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         requireInPlace();
         FaultPoint.OUTPUT_PUBLISHED.reached();
+    }
+
+    /**
+     * The prepared directory is gone: renamed by an earlier call, or deleted by somebody. Without this job's _SUCCESS at
+     * the destination, it counts as renamed and since moved away only if no earlier output is at stake.
+     */
+    private void requirePublished() throws IOException {
+        if (containsOurs()) {
+            return;
+        }
+        if (!kept.any() && storage.stat(old).isPresent()) {
+            throw damaged("is gone, and is not at the destination. If it has been moved from there, remove "
+                    + PositionDirectory.readable(old) + ", which holds the earlier output; otherwise move that back");
+        }
+        boolean ofAnotherJob = (overwrite || kept.any())
+                && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
+        if (storage.stat(attempts()).isEmpty()) {
+            throw new NoSuchFileException(ready()); // a late run must not move what is at the destination now
+        } else if (ofAnotherJob && !containsOurs()) { // a late call may have set it aside for a moment
+            throw damaged("is gone, and the destination holds the output of another job");
+        }
     }
 
     /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */

@@ -123,10 +123,16 @@ class ForeignOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, part-r-00001", "NONE, _SUCCESS", "OTHER_PARTITIONS, part-r-00001"})
+    @CsvSource({
+        "NONE,             part-r-00001",
+        "NONE,             _SUCCESS",
+        "NONE,             ''",
+        "OTHER_PARTITIONS, part-r-00001",
+        "OTHER_PARTITIONS, ''"
+    })
     void theOldOutputStaysIfThePreparedOneHasLostAFile(Kept kept, String lost) throws IOException {
         ForeignOutput second = preparedOverAnOutput(storage, kept);
-        Files.delete(LocalStorage.path(second.ready()).resolve(lost));
+        Disk.deleteTree(LocalStorage.path(second.ready()).resolve(lost));
         assertEquals(
                 "output-damaged",
                 assertThrows(RondoException.class, second::publish).code());
@@ -137,6 +143,8 @@ class ForeignOutputTest {
     @ParameterizedTest
     @CsvSource({
         "NONE,             old-8d1f,        part-r-00001",
+        "NONE,             old-8d1f,        ''",
+        "NONE,             old-8d1f,        ..",
         "OTHER_PARTITIONS, adding-8d1f/out, part-r-00001",
         "OTHER_PARTITIONS, adding-8d1f/out, _SUCCESS",
         "OTHER_PARTITIONS, adding-8d1f/out, ''"
@@ -147,7 +155,7 @@ class ForeignOutputTest {
         Path old = LocalStorage.path(second.hiddenPrefix() + aside);
         Files.move(destination, old);
         Files.writeString(old.resolve("part-r-00001"), "the old content");
-        Disk.deleteTree(LocalStorage.path(second.ready()).resolve(lost));
+        Disk.deleteTree(LocalStorage.path(second.ready()).resolve(lost).normalize());
         assertEquals(
                 "output-damaged",
                 assertThrows(RondoException.class, second::publish).code());
@@ -317,6 +325,20 @@ class ForeignOutputTest {
             assertFalse(Files.exists(destination));
         }
         assertEquals(List.of("taken-false", "taken-true"), names(parent));
+    }
+
+    @Test
+    void anOldOutputWaitsForItsOwnerIfTheNewOneWasTakenBeforeTheCleaning() throws IOException {
+        ForeignOutput second = preparedOverAnOutput(storage, Kept.NONE);
+        second.publish();
+        Files.move(destination, parent.resolve("taken"));
+        String old = second.hiddenPrefix() + "old-" + SUBMISSION;
+        String refusal = assertThrows(RondoException.class, second::publish).getMessage();
+        assertTrue(refusal.contains("remove " + LocalStorage.path(old)), refusal);
+        storage.deleteTree(old);
+        second.publish();
+        second.clean();
+        assertEquals(List.of("taken"), names(parent));
     }
 
     /** A worker may be paused before this step, and go on when the job is over. */
