@@ -91,7 +91,7 @@ final class RecoverCommand extends Command {
                             ? recordedSinks(run, own)
                             : Sinks.load(jars, run.program().programClass(), words.subList(1, words.size())));
             return print(Printout.checked(
-                    all.stream().allMatch(recovered -> recovered.leftovers().isEmpty()),
+                    all.stream().allMatch(Recovered::isSound),
                     all.isEmpty() ? "There is no run to recover at " + words.get(0) + "." : "",
                     new JsonObject()
                             .with(

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.mapreduce.Counters;
 import org.apache.hadoop.mapreduce.Job;
@@ -94,6 +95,27 @@ class HadoopKillsTest {
         killOnCluster(Victim.TASK, FaultPoint.SINK_PUBLISHED);
         killOnCluster(Victim.CLIENT, FaultPoint.SINK_PREPARING);
         killWithoutCluster(FaultPoint.SINK_PUBLISHING);
+    }
+
+    @Test
+    @Tag("process")
+    @Timeout(120)
+    void aRecoveryThatFindsThePreparedFilesLostSaysSoAndFails() throws Exception {
+        Path output = directory.resolve("alone").resolve("out");
+        Path runs = directory.resolve("runs");
+        gates.close(FaultPoint.SINK_PUBLISHING);
+        client(output, "rondo.run-directory=" + runs);
+        ProcessHandle run = gates.awaitHeld();
+        kill(run);
+        gates.open(run);
+        try (Stream<Path> hidden = Files.walk(output.getParent())) {
+            Files.delete(hidden.filter(file -> file.endsWith("ready/part-r-00000"))
+                    .findFirst()
+                    .orElseThrow());
+        }
+        Printed.by("Recover", runs.toString()).is(1, "the job has to run again");
+        assertEquals(List.of(), List.of(output.getParent().toFile().list()));
+        assertEquals(List.of(), List.of(runs.toFile().list()));
     }
 
     @Test

@@ -17,10 +17,17 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
     public enum Outcome {
         /** It had committed, and all its outputs are published. */
         FINISHED,
+        /** It had committed, but its prepared files were deleted or damaged, so the job has to run again. */
+        LOST,
         /** It had not committed, and never will. */
         UNDONE,
         /** It is alive, or another is recovering it. Nothing was touched. */
         RUNNING
+    }
+
+    /** Whether nothing is lost, and nothing is left to clean. */
+    public boolean isSound() {
+        return outcome != Outcome.LOST && leftovers.isEmpty();
     }
 
     /** A reason that names its own command is not helped by the plain one. */
@@ -40,6 +47,9 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
                 switch (outcome) {
                     case FINISHED ->
                         "Finished a run of " + run.name() + " that died after its commit: " + outputs + ".";
+                    case LOST ->
+                        "Gave up a run of " + run.name() + " whose files were lost after its commit, so the job has"
+                                + " to run again: " + outputs + ".";
                     case UNDONE -> "Undid a run of " + run.name() + " that died before its commit: " + outputs + ".";
                     case RUNNING -> "A run of " + run.name() + " is alive, and is left alone: " + outputs + ".";
                 };

@@ -4,8 +4,10 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.text.ShellWords;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.connector.OutputLost;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.plan.io.ConnectorFailure;
@@ -34,6 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+    private static final Logger NOTICES = LoggerFactory.getLogger(ProcessLog.NOTICES);
 
     private final RunSites sites;
     private final Consumer<Recovered> listener;
@@ -289,7 +292,7 @@ public final class Recovery {
         }
         boolean own = place.isPrivate();
         Recovered recovered = conclude(run, log, decision.get(), number, of -> programs.of(of, own));
-        if (decision.get().commit() && !log.isReported()) {
+        if (recovered.outcome() == Recovered.Outcome.FINISHED && !log.isReported()) {
             unreported.put(place, recovered);
         } else if (recovered.leftovers().isEmpty()) {
             FaultPoint.RUN_ENDING.reached();
@@ -322,18 +325,31 @@ public final class Recovery {
             for (String sink : outputs.missingSinks()) {
                 leftovers.add(sink + " (" + lack + ")");
             }
+            Recovered.Outcome outcome = Recovered.Outcome.UNDONE;
             if (decision.commit()) {
                 if (!leftovers.isEmpty() && !log.isPublished()) {
                     throw new IOException("it has committed, and only its own program can publish " + leftovers.get(0));
                 }
-                outputs.publish(decision, log, blocked);
+                outcome = publish(outputs, decision, log);
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
-            Recovered.Outcome outcome = decision.commit() ? Recovered.Outcome.FINISHED : Recovered.Outcome.UNDONE;
             return new Recovered(run, outcome, decision.counters(), leftovers);
         } finally {
             sinks.ifPresent(Sinks::close);
+        }
+    }
+
+    private Recovered.Outcome publish(RunOutputs outputs, Decision decision, RunLog log) throws IOException {
+        try {
+            outputs.publish(decision, log, blocked);
+            return Recovered.Outcome.FINISHED;
+        } catch (ConnectorFailure e) {
+            if (e.getCause() instanceof OutputLost lost) {
+                NOTICES.warn("{}", lost.getMessage());
+                return Recovered.Outcome.LOST;
+            }
+            throw e;
         }
     }
 

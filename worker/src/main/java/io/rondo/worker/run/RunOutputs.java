@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.time.Backoff;
+import io.rondo.engine.connector.OutputLost;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.plan.io.ConnectorFailure;
@@ -121,9 +122,12 @@ final class RunOutputs {
         }
     }
 
-    /** A sink is promised its calls whatever it throws. A recovery may be on a machine that lacks a directory. */
+    /**
+     * A sink is promised its calls whatever it throws, unless it tells a recovery that its output is lost. A recovery may
+     * be on a machine that lacks a directory.
+     */
     private boolean mayPass(Exception e) {
-        return e instanceof ConnectorFailure
+        return (e instanceof ConnectorFailure && !(recovering && e.getCause() instanceof OutputLost))
                 || (!recovering && !(e instanceof RondoException known && known.kind() != ErrorKind.RETRYABLE));
     }
 

@@ -11,7 +11,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.connector.OutputLost;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.List;
@@ -67,8 +67,7 @@ public final class DeadJobProgram implements Program {
                     place.get().publish(prepared);
                 }
             } catch (FileNotFoundException e) {
-                Connectors.warn(
-                        "The output of a dead job cannot be published, so the job has to run again. " + e.getMessage());
+                throw new OutputLost(e);
             }
         }
 

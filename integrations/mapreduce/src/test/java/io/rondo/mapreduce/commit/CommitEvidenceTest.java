@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.engine.connector.OutputLost;
 import io.rondo.base.disk.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -122,7 +123,7 @@ class CommitEvidenceTest {
         assertEquals(before, StruckJob.files(output));
 
         Committer recovery = job.stepWithSinkOf(new StruckJob(directory, StruckFileSystem.of(output), conf -> {}));
-        recovery.publish(receipt);
+        assertThrows(OutputLost.class, () -> recovery.publish(receipt));
         recovery.clean(Optional.of(receipt));
         assertEquals(before, StruckJob.files(output));
         assertEquals(existing ? List.of("out") : List.of(), StruckJob.names(output.getParent()));
