@@ -275,7 +275,11 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
-    /** Groups the records by their key; see {@link Grouped#reducers}. */
+    /**
+     * Groups the records by their key; see {@link Grouped#reducers}. Right after a sort, it sets the number of the
+     * sort's files instead. A count of 1 also keeps a sort's order through {@code map}, {@code flatMap} and
+     * {@code filter} with functions.
+     */
     @Override
     Grouped<K, V> reducers(int count);
 

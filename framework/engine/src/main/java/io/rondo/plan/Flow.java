@@ -18,9 +18,11 @@ import java.util.Optional;
 /**
  * The records that a step leaves, and what is known of their keys. Its methods add steps to the plan.
  *
+ * @param sorted whether a sort of the whole dataset still holds, within each task and from task to task, and no later
+ *     step has chosen other keys, by which the program may want them grouped
  * @param pending the program's calls that the next step carries out, such as the choices for a shuffle
  */
-record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
+record Flow(PlanRecorder plan, Step step, Keys keys, boolean sorted, List<Call> pending) {
     /**
      * The types between the steps that one method of the API makes. They are unknown, and needed only if such records
      * must be held for a lookup; the message refuses that case.
@@ -40,7 +42,7 @@ record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
     }
 
     Flow(PlanRecorder plan, Step step, Keys keys) {
-        this(plan, step, keys, List.of());
+        this(plan, step, keys, false, List.of());
     }
 
     StepTypes types() {
@@ -56,25 +58,31 @@ record Flow(PlanRecorder plan, Step step, Keys keys, List<Call> pending) {
     }
 
     Flow with(Keys known) {
-        return new Flow(plan, step, known, pending);
+        return new Flow(plan, step, known, sorted, pending);
+    }
+
+    Flow withSorted(boolean inOrder) {
+        return new Flow(plan, step, keys, inOrder, pending);
     }
 
     /** Notes the program's present call for the next step. */
     Flow calling(String verb, String subject) {
-        return new Flow(plan, step, keys, plan.withCall(pending, verb, subject));
+        return new Flow(plan, step, keys, sorted, plan.withCall(pending, verb, subject));
     }
 
     /** The same records, for a shuffle that replaces the one from which the others come. */
     Flow replacing(Flow others) {
         List<Call> calls = new ArrayList<>(others.step.calls());
         calls.addAll(others.pending);
-        return new Flow(plan, step, keys, calls);
+        return new Flow(plan, step, keys, sorted, calls);
     }
 
     /** @param functions the user's objects that the action calls; they may have captured lookups */
     Flow then(String verb, Action action, StepTypes types, Object... functions) {
         List<Call> earlier = types().equals(INTERNAL) ? step.calls() : pending;
-        return new Flow(plan, plan.add(verb, earlier, List.of(step.id()), action, types, functions), Keys.SCATTERED);
+        Step next = plan.add(verb, earlier, List.of(step.id()), action, types, functions);
+        boolean inOrder = sorted && action instanceof Action.Each each && each.code() == Code.KEEPS_KEYS;
+        return new Flow(plan, next, Keys.SCATTERED, inOrder, List.of());
     }
 
     /** Adds a mapper that emits each key at most once. */

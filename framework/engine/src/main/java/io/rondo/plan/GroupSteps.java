@@ -64,6 +64,9 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         if (last instanceof LastShuffle.ByOtherKey earlier && grouping.isPlain() && grouping.reducers() > 0) {
             return new RecordedDataset<>(earlier.withPartitions().apply(grouping.reducers()));
         }
+        if (last == null && input.sorted() && grouping.isPlain() && grouping.reducers() == 1) {
+            return new RecordedDataset<>(WholeDatasetSteps.inTurn(verb, input, Long.MAX_VALUE));
+        }
         if (last != null) {
             return merged().records(verb);
         }

@@ -8,21 +8,21 @@ import io.rondo.plan.codec.Pair;
 /** Passes on the first records of a task, and drops the others. */
 final class Limit implements Mapper<Object, Object, Object, Object> {
     private final boolean packs;
-    private int remaining;
+    private long remaining;
     private Integer task;
 
-    private Limit(int count, boolean packs) {
+    private Limit(long count, boolean packs) {
         this.remaining = count;
         this.packs = packs;
     }
 
     /** Emits each record as a {@link Pair} under the task's number. */
-    static Limit packing(int count) {
+    static Limit packing(long count) {
         return new Limit(count, true);
     }
 
     /** Takes such pairs, and emits their records. */
-    static Limit unpacking(int count) {
+    static Limit unpacking(long count) {
         return new Limit(count, false);
     }
 

@@ -432,7 +432,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     @Override
     public Grouped<K, V> byKey() {
         LastShuffle shared = last instanceof LastShuffle.ByKey ? last : null;
-        return new RecordedGroups<>("byKey", new GroupSteps(use(), shared, Grouping.NONE));
+        return new RecordedGroups<>("byKey", new GroupSteps(use().withSorted(false), shared, Grouping.NONE));
     }
 
     /** The groups for a choice without {@link #byKey}, which may go on describing the last shuffle. */

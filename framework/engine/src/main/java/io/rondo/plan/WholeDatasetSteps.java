@@ -95,7 +95,8 @@ final class WholeDatasetSteps {
                         order.function(),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
-                .mapKeys(verb, flow.types(), null, Pair::unpack);
+                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .withSorted(true);
     }
 
     /** The first records of an order. Each task keeps its own first ones in memory, and sends only these. */
@@ -112,7 +113,8 @@ final class WholeDatasetSteps {
         return flow.then(verb, select, Flow.INTERNAL, order.function())
                 .gather(verb, format, Flow.INTERNAL)
                 .mapKeys(verb, Flow.INTERNAL, null, top::finish)
-                .mapKeys(verb, flow.types(), null, Pair::unpack);
+                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .withSorted(true);
     }
 
     /**
@@ -133,6 +135,11 @@ final class WholeDatasetSteps {
                 return first("limit", sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType()));
             }
         }
+        return inTurn("limit", flow, count);
+    }
+
+    /** Brings the first records together in one partition: those of the first task, then those of the second. */
+    static Flow inTurn(String verb, Flow flow, long count) {
         ShuffleFormat format = new ShuffleFormat(
                 Codecs.key(DataType.of(Integer.class)),
                 flow.types().pairs(),
@@ -140,8 +147,9 @@ final class WholeDatasetSteps {
                 Optional.empty(),
                 true,
                 1);
-        return flow.then("limit", new Action.Each(() -> Limit.packing(count), Code.CHANGES_KEYS), Flow.INTERNAL)
-                .gather("limit", format, Flow.INTERNAL)
-                .then("limit", new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types());
+        return flow.then(verb, new Action.Each(() -> Limit.packing(count), Code.CHANGES_KEYS), Flow.INTERNAL)
+                .gather(verb, format, Flow.INTERNAL)
+                .then(verb, new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types())
+                .withSorted(flow.sorted());
     }
 }

@@ -128,6 +128,46 @@ class SqlStepsTest {
                 .orElse(null);
     }
 
+    static final class SortedIntoOneFile implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            numbers(plan, 300)
+                    .sortedByDescending(n -> n)
+                    .filter(n -> n % 3 != 0)
+                    .flatMap(n -> new String[] {n + "b", n + "a"})
+                    .reducers(1)
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
+    @Test
+    void aSortHoldsThroughLaterStepsIntoOneFile(MiniCluster cluster) throws Exception {
+        List<String> expected = LongStream.iterate(299, n -> n >= 0, n -> n - 1)
+                .filter(n -> n % 3 != 0)
+                .boxed()
+                .flatMap(n -> Stream.of(n + "b", n + "a"))
+                .toList();
+        assertEquals(expected, run(cluster, inBatches(SortedIntoOneFile.class, "1m"), lines -> lines));
+        assertEquals(expected, Files.readAllLines(directory.resolve("out/part-r-00000")));
+    }
+
+    static final class GroupedAfterASort implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            var sorted = numbers(plan, 4).keyBy(n -> n % 2).sortedByDescending(n -> n);
+            (args.get(1).equals("byKey") ? sorted.map(n -> n).byKey() : sorted.keyBy(n -> n % 2))
+                    .reducers(1)
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"byKey", "keyBy"})
+    void keysThatAreChosenAfterASortStillFormGroups(String choice) throws Exception {
+        TestJob job = TestJob.of(GroupedAfterASort.class, directory.resolve("out"), choice);
+        assertEquals("2\n0\n3\n1\n", LocalJobRunner.run(job).text("main"));
+    }
+
     static final class RecordsAndDecimals implements Program {
         @Override
         public void define(Plan plan, Args args) {
