@@ -73,6 +73,7 @@ class ArchitectureTest {
                     List.of("org.objectweb.asm.."),
                     "io.rondo.engine.legacy",
                     "io.rondo.engine.hadoop",
+                    "io.rondo.plan.bytecode",
                     "io.rondo.plan.usage",
                     "io.rondo.plan.loop"),
             new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.plan.aggregate"),

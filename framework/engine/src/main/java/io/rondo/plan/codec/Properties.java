@@ -1,6 +1,8 @@
 package io.rondo.plan.codec;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
+import io.rondo.plan.bytecode.RecordMethods;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -11,9 +13,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,8 +27,9 @@ import java.util.Optional;
  * names.
  *
  * @param constructor takes the components as an {@code Object[]}
+ * @param assigned the positions of those that the constructor may replace, and whose values can be compared
  */
-record Properties(List<Property> all, MethodHandle constructor) {
+record Properties(List<Property> all, MethodHandle constructor, List<Integer> assigned) {
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
@@ -49,8 +55,36 @@ record Properties(List<Property> all, MethodHandle constructor) {
         }
     }
 
-    /** Makes a value of its components. */
+    private Properties(List<Property> all, MethodHandle constructor) {
+        this(all, constructor, List.of());
+    }
+
+    /**
+     * Makes a value again of the components that it had. Java offers no way to do so without the constructor, which
+     * therefore must leave them as they are: it may trim a name, but not add tax to a price.
+     */
     Object build(Object[] components) {
+        Object value = construct(components);
+        for (int i = 0; i < assigned.size(); i++) {
+            int position = assigned.get(i);
+            if (!same(components[position], all.get(position).of(value))) {
+                throw new IllegalPlan("The constructor of " + value.getClass().getName() + " changes its component "
+                        + all.get(position).name() + " each time that it runs, and it runs again whenever the record"
+                        + " is copied or moved. Compute the value in a static factory method, and let the constructor"
+                        + " store it.");
+            }
+        }
+        return value;
+    }
+
+    /** A key loses the scales of its decimals, which a constructor may restore. */
+    private static boolean same(Object one, Object other) {
+        return one instanceof BigDecimal left && other instanceof BigDecimal right
+                ? left.compareTo(right) == 0
+                : Objects.equals(one, other);
+    }
+
+    private Object construct(Object[] components) {
         try {
             return (Object) constructor.invokeExact(components);
         } catch (RuntimeException | Error e) {
@@ -83,8 +117,8 @@ record Properties(List<Property> all, MethodHandle constructor) {
     }
 
     /**
-     * Whether the author of a record or a case class has written its {@code equals}: that of Java's compiler is final.
-     * One that compares a byte array's content gives what the bytes give, so it does not count.
+     * Whether the author of a record or a case class has written its {@code equals}. That of Java's compiler is final,
+     * but so may the author's be. One that compares a byte array's content gives what the bytes give, so it does not count.
      */
     boolean ownEquals(Class<?> type) {
         if (all.stream().anyMatch(one -> one.type() == byte[].class)) {
@@ -95,7 +129,8 @@ record Properties(List<Property> all, MethodHandle constructor) {
         }
         try {
             return !Modifier.isFinal(
-                    type.getDeclaredMethod("equals", Object.class).getModifiers());
+                            type.getDeclaredMethod("equals", Object.class).getModifiers())
+                    || (!isKotlin(type) && RecordMethods.hasWrittenEquals(type));
         } catch (NoSuchMethodException e) {
             return false; // every record has one
         }
@@ -138,21 +173,34 @@ record Properties(List<Property> all, MethodHandle constructor) {
         return !lazy && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
     }
 
+    /**
+     * A component is read from its field, since its accessor may give something else. But where the constructor may
+     * replace its argument, the field's value is not one to pass to it, and the accessor's is.
+     */
     private static Properties ofRecord(Class<?> type) throws ReflectiveOperationException {
         List<Property> all = new ArrayList<>();
         RecordComponent[] components = type.getRecordComponents();
-        for (RecordComponent component : components) {
-            Method accessor = component.getAccessor();
+        BitSet stored = RecordMethods.storedAsGiven(type);
+        List<Integer> assigned = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            RecordComponent component = components[i];
+            if (!stored.get(i)
+                    && !component.getType().isRecord()
+                    && ImmutableTypes.isImmutableType(component.getType())) {
+                assigned.add(i);
+            }
             all.add(new Property(
                     component.getName(),
                     component.getGenericType(),
                     component.getType().isPrimitive(),
                     component.isAnnotationPresent(Descending.class),
-                    getter(accessor)));
+                    stored.get(i)
+                            ? getter(type.getDeclaredField(component.getName()))
+                            : getter(component.getAccessor())));
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        return new Properties(all, builder(type.getDeclaredConstructor(types)));
+        return new Properties(all, builder(type.getDeclaredConstructor(types)), List.copyOf(assigned));
     }
 
     /** Kotlin gives each property of the primary constructor a method component1, component2 and so on. */

@@ -1,10 +1,10 @@
 package io.rondo.plan.loop;
 
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.plan.codec.Copies;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.codec.Pair;
-import io.rondo.plan.usage.PlainRecords;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,8 @@
 package io.rondo.plan.usage;
 
 import io.rondo.api.Function1;
+import io.rondo.plan.bytecode.ClassFile;
+import io.rondo.plan.bytecode.PlainRecords;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;

@@ -1,5 +1,6 @@
 package io.rondo.plan.usage;
 
+import io.rondo.plan.bytecode.ClassFile;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;

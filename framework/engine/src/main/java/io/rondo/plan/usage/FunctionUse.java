@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
+import io.rondo.plan.bytecode.PlainRecords;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;

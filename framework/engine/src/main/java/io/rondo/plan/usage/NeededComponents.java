@@ -1,5 +1,6 @@
 package io.rondo.plan.usage;
 
+import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JobPlan;

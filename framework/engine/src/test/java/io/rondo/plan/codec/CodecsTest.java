@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -126,6 +130,99 @@ class CodecsTest {
     }
 
     record Person(int age, Name name) {}
+
+    record Login(String name) {
+        @Override
+        public final boolean equals(Object other) {
+            return other instanceof Login login && login.name.equalsIgnoreCase(name);
+        }
+
+        @Override
+        public final int hashCode() {
+            return name.toLowerCase(Locale.ROOT).hashCode();
+        }
+    }
+
+    @Test
+    void anEqualsThatIsDeclaredFinalIsTheAuthorsOwnToo() {
+        NoCodecException refused = assertThrows(NoCodecException.class, () -> Codecs.key(Login.class));
+        assertTrue(refused.getMessage().contains("its own equals"), refused.getMessage());
+    }
+
+    record Card(long id, String number, String city) {
+        Card {
+            Objects.requireNonNull(number);
+        }
+
+        @Override
+        public String number() {
+            return "****" + number.substring(4);
+        }
+
+        @Override
+        public String city() {
+            return city == null ? "unknown" : city;
+        }
+    }
+
+    /** Its accessor undoes what its constructor does. */
+    record Percent(int value) {
+        Percent {
+            value *= 100;
+        }
+
+        @Override
+        public int value() {
+            return value / 100;
+        }
+    }
+
+    record Trimmed(String name, BigDecimal price) {
+        Trimmed {
+            name = name.trim();
+            price = price.setScale(2, RoundingMode.HALF_UP);
+        }
+    }
+
+    @Test
+    void aRecordComesBackEqualWhateverItsAccessorsGive() {
+        assertComesBack(Card.class, new Card(1, "12345678", null));
+        assertComesBack(Percent.class, new Percent(7));
+        assertComesBack(Trimmed.class, new Trimmed(" a ", BigDecimal.TEN));
+    }
+
+    private static <T> void assertComesBack(Class<T> type, T record) {
+        for (Codec<T> codec : List.of(Codecs.key(type), Codecs.value(type))) {
+            assertEquals(record, decode(codec, encode(codec, record)));
+        }
+    }
+
+    record Taxed(String shop, long cents) {
+        Taxed {
+            cents = cents * 121 / 100;
+        }
+    }
+
+    record Tagged(String name) {
+        Tagged(String name) {
+            this.name = "#" + name;
+        }
+    }
+
+    @Test
+    void aConstructorThatWouldChangeAComponentAgainIsRefused() {
+        assertChangesAgain(Taxed.class, new Taxed("a", 100), "cents");
+        assertChangesAgain(Tagged.class, new Tagged("a"), "name");
+    }
+
+    private static <T> void assertChangesAgain(Class<T> type, T record, String component) {
+        for (Codec<T> codec : List.of(Codecs.key(type), Codecs.value(type))) {
+            byte[] bytes = encode(codec, record);
+            String refusal =
+                    assertThrows(IllegalPlan.class, () -> decode(codec, bytes)).getMessage();
+            assertTrue(refusal.contains(type.getName() + " changes its component " + component), refusal);
+        }
+    }
 
     @Test
     void aRecordWithItsOwnEqualsIsAValueButNoKey() {

@@ -6,6 +6,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
+import io.rondo.plan.bytecode.PlainRecordsTest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

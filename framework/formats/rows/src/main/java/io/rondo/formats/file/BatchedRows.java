@@ -8,9 +8,9 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.batch.BatchReader;
 import io.rondo.plan.batch.Column;
+import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.plan.format.GuessingReader;
 import io.rondo.plan.reject.RejectingReader;
-import io.rondo.plan.usage.PlainRecords;
 import java.io.IOException;
 import java.util.BitSet;
 

@@ -1,4 +1,4 @@
-package io.rondo.plan.usage;
+package io.rondo.plan.bytecode;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-class PlainRecordsTest {
+public class PlainRecordsTest {
     record Empty() {}
 
     record Wide(boolean a, long b, String c, double d, byte e, float f, List<String> g, char h, BigDecimal i) {}
@@ -65,7 +65,7 @@ class PlainRecordsTest {
         }
     }
 
-    record Misleading(int one, int other) {
+    public record Misleading(int one, int other) {
         @Override
         public int one() {
             return other;

@@ -1,4 +1,4 @@
-package io.rondo.plan.usage;
+package io.rondo.plan.bytecode;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.rondo.plan.usage;
+package io.rondo.plan.bytecode;
 
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
  * <p>A class that was adapted to the present API differs from its file only in its references to that API, whose
  * methods the file names in vain or which are abstract, so that nothing is concluded from them.
  */
-final class ClassFile {
+public final class ClassFile {
     private static final ClassValue<Optional<ClassFile>> FILES = new ClassValue<>() {
         @Override
         protected Optional<ClassFile> computeValue(Class<?> type) {
@@ -44,7 +44,7 @@ final class ClassFile {
     }
 
     /** Empty for classes of the JDK, for those made at run time, and if the file cannot be read. */
-    static Optional<ClassFile> of(Class<?> type) {
+    public static Optional<ClassFile> of(Class<?> type) {
         return FILES.get(type);
     }
 
@@ -73,7 +73,7 @@ final class ClassFile {
     }
 
     /** Decodes one method. Null if the class itself does not declare it. */
-    MethodNode method(String name, String descriptor) {
+    public MethodNode method(String name, String descriptor) {
         return methods(List.of(name.concat(descriptor)))[0];
     }
 
