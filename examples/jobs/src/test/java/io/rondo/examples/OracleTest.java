@@ -236,6 +236,10 @@ class OracleTest {
 
     /** A record that cannot be serialised if {@code said} is "bad". */
     record Saying(String city, String said) {
+        Saying {
+            said = said.strip(); // so the component is read by its accessor
+        }
+
         @Override
         public String said() {
             if (said.equals("bad")) {
