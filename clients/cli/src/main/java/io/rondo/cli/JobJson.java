@@ -39,8 +39,9 @@ final class JobJson {
         return Json.of(fields(status, outputs)
                 .with(
                         "warnings",
-                        Stream.concat(Warnings.ofCommand().stream(), warnings(status))
-                                .distinct()
+                        Stream.concat(
+                                        Warnings.ofCommand().stream(),
+                                        warnings(status).filter(text -> !Warnings.isKept(text)))
                                 .toList()));
     }
 
@@ -79,7 +80,9 @@ final class JobJson {
             fields.with("stages", status.stages().stream().map(JobJson::stage).toList());
         }
         fields.with("outputs", outputs.stream().map(OutputTarget::uri).toList());
-        fields.with("counters", new TreeMap<>(status.counters()));
+        Map<String, Long> counters = new TreeMap<>(status.counters());
+        counters.keySet().removeIf(CountedWarnings::isPart);
+        fields.with("counters", counters);
         if (status.counters().containsKey(CounterNames.REJECTED_ROWS)) {
             fields.with("rejects", status.counters().get(CounterNames.REJECTED_ROWS));
         }

@@ -4,7 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.base.security.Secrets;
+import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
+import io.rondo.engine.connector.Connectors;
+import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.Networks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +84,55 @@ class WarningsCommandTest {
         assertTrue(load(ExitCode.SUCCEEDED).json().contains("\"warnings\":[\"Read as new"));
     }
 
+    /** Warns in its task, with a text that a job keeps only the beginning of. */
+    public static final class Warns implements Program {
+        static final String TEXT = "Waiting for a database. ".repeat(20) + "The end.";
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)))
+                    .filter(line -> {
+                        Connectors.warn(TEXT);
+                        return true;
+                    })
+                    .write(Text.values(args.get(1)));
+        }
+    }
+
+    @Test
+    void aTaskInThisProcessWarnsOnce() throws IOException {
+        Path jar = directory.resolve("empty.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        Printed printed = run(
+                new SubmitCommand(),
+                ExitCode.SUCCEEDED,
+                List.of("--json", jar.toString(), Warns.class.getName(), uri("in"), uri("copy")));
+
+        assertEquals(Warns.TEXT, printed.errors().strip());
+        assertTrue(printed.json().contains("\"warnings\":[\"" + Warns.TEXT + "\"]"), printed.json());
+    }
+
+    /** The job ends before the command begins, so the warning can only come from the master. */
+    @Test
+    void aTaskOnAClusterWarnsWhoeverWaitsForItsJob() {
+        try (MiniCluster cluster =
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+            String job = cluster.run(Warns.class, 0, uri("in"), uri("copy")).job();
+            String master = cluster.master().orElseThrow().toString();
+            Printed printed =
+                    run(new JobsCommand(), ExitCode.SUCCEEDED, List.of("--json", "--cluster", master, "wait", job));
+
+            String warning = Warns.TEXT.substring(0, 400) + "…";
+            assertEquals(warning, printed.errors().strip());
+            assertTrue(printed.json().contains("\"warnings\":[\"" + warning + "\"]"), printed.json());
+            assertFalse(printed.json().contains("rondo.warning "), printed.json());
+        }
+    }
+
+    private String uri(String name) {
+        return directory.resolve(name).toUri().toString();
+    }
+
     private void put(String name, String rows) throws IOException {
         Files.writeString(directory.resolve("in").resolve(name), "id,day\n" + rows + "\n");
     }
@@ -92,6 +153,10 @@ class WarningsCommandTest {
         words.addAll(List.of("--json", "--quiet", "--overwrite-partitions", "--incremental"));
         Stream.of("position", "Days.java", "in", "out")
                 .forEach(name -> words.add(directory.resolve(name).toString()));
+        return run(new SubmitCommand(), expected, words);
+    }
+
+    private static Printed run(Command command, ExitCode expected, List<String> words) {
         PrintStream out = System.out;
         PrintStream err = System.err;
         var json = new ByteArrayOutputStream();
@@ -99,7 +164,7 @@ class WarningsCommandTest {
         System.setOut(new PrintStream(json, true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
         try {
-            ExitCode exit = new SubmitCommand().execute(words.toArray(String[]::new));
+            ExitCode exit = command.execute(words.toArray(String[]::new));
             Printed printed =
                     new Printed(json.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
             assertEquals(expected, exit, printed.toString());

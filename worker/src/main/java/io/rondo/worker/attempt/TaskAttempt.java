@@ -208,6 +208,7 @@ final class TaskAttempt implements TaskHost {
             counters.putAll(attempt.times()); // finishing the files may take most of the time
         }
         warnings.check(CountedWarnings.of(counters));
+        CountedWarnings.count(warnings.given(), counters);
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
         if (output == null) {
             return new Report.Prepared(id, manifest, counters);

@@ -2,7 +2,6 @@ package io.rondo.base.log;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,16 @@ public final class Warnings {
         if (kept == null || ProcessLog.isOfDaemon()) {
             return true;
         }
-        return kept.size() < MAX_KEPT ? kept.add(message) : !kept.contains(message);
+        return !isKept(message) && (kept.size() >= MAX_KEPT || kept.add(message));
+    }
+
+    /** Whether the command has this warning, or the whole of one that is cut short with an ellipsis. */
+    public static synchronized boolean isKept(String message) {
+        if (!message.endsWith("…")) {
+            return kept != null && kept.contains(message);
+        }
+        String beginning = message.substring(0, message.length() - 1);
+        return kept != null && kept.stream().anyMatch(whole -> whole.startsWith(beginning));
     }
 
     public static synchronized void beginCommand() {
@@ -72,11 +80,16 @@ public final class Warnings {
     public static final class Watch implements AutoCloseable {
         private final boolean fails;
         private final Watch outer;
-        private final List<String> given = new ArrayList<>();
+        private final Set<String> given = new LinkedHashSet<>();
 
         private Watch(boolean fails, Watch outer) {
             this.fails = fails;
             this.outer = outer;
+        }
+
+        /** The different warnings so far, in their order. */
+        public List<String> given() {
+            return List.copyOf(given);
         }
 
         /** Throws USER {@code warning} if warnings are failures, and this thread has given any or others are named. */
