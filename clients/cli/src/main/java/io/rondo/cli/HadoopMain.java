@@ -22,7 +22,6 @@ final class HadoopMain {
 
     private static final String OWN_OUTPUT = "Its output format decides what happens to an existing output.";
     private static final String OWN_INPUT = "Its input format decides what is read, and how.";
-    private static final String OWN_WARNINGS = "Its jobs log warnings as on Hadoop.";
 
     /** Options and settings that have no meaning for such a class, with what to do instead. */
     private static final Map<String, String> OPTIONS = new TreeMap<>(Map.ofEntries(
@@ -34,7 +33,6 @@ final class HadoopMain {
             Map.entry("incremental", OWN_INPUT),
             Map.entry("changed-files", OWN_INPUT),
             Map.entry("min-age", OWN_INPUT),
-            Map.entry("fail-on-warning", OWN_WARNINGS),
             Map.entry("explain", "Its jobs are known only when it runs."),
             Map.entry(
                     "detach",
@@ -52,8 +50,7 @@ final class HadoopMain {
             Map.entry(SettingKey.MAX_REJECTS, OWN_INPUT),
             Map.entry(SettingKey.INCREMENTAL, OWN_INPUT),
             Map.entry(SettingKey.CHANGED_FILES, OWN_INPUT),
-            Map.entry(SettingKey.MIN_AGE, OWN_INPUT),
-            Map.entry(SettingKey.FAIL_ON_WARNING, OWN_WARNINGS)));
+            Map.entry(SettingKey.MIN_AGE, OWN_INPUT)));
 
     private HadoopMain() {}
 

@@ -191,6 +191,15 @@ class HadoopMainTest {
     }
 
     @Test
+    void aWarningStopsAJobOnRequest() throws Exception {
+        Ended warned = driver(List.of("--fail-on-warning"), input(), "out");
+
+        assertEquals(2, warned.exit(), warned.errors());
+        assertTrue(warned.errors().contains("without the option. The job names the framework yarn"), warned.errors());
+        assertFalse(Files.exists(directory.resolve("out")));
+    }
+
+    @Test
     void aProgramOfRondoLoadsNothingOfMapReduce() throws Exception {
         Ended ended = submit("-verbose:class", List.of("--quiet", "examples", "wordcount", input(), "out"));
 

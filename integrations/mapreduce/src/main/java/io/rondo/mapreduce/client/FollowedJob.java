@@ -3,10 +3,12 @@ package io.rondo.mapreduce.client;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
 import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.plan.CountedWarnings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,7 @@ public final class FollowedJob {
                 status = engine.watch(rondoId, status.version(), WATCH_MILLIS);
             }
             cleaning.run();
+            CountedWarnings.of(status.counters()).forEach(Warnings::give);
             if (status.state() == JobState.FAILED && Sessions.launcher() != null) {
                 Sessions.launcher().failures().accept(FailureText.of(status));
             }

@@ -5,6 +5,7 @@ import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
 import io.rondo.engine.connector.Connectors;
 import io.rondo.engine.planner.JobRequest;
@@ -17,6 +18,7 @@ import io.rondo.mapreduce.program.HadoopProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,6 +73,7 @@ final class Submission {
 
     private final JobClassPath classPath;
     private final CacheCopies copies;
+    private final List<String> logged = new ArrayList<>();
     private Map<String, String> hidden = Map.of();
 
     /**
@@ -85,10 +88,10 @@ final class Submission {
         this.classPath = new JobClassPath(conf, sharesClasses);
         String framework = conf.getTrimmed(MRConfig.FRAMEWORK_NAME, "");
         if (!framework.equals(RondoProvider.FRAMEWORK) && !isDefault(conf, MRConfig.FRAMEWORK_NAME)) {
-            LOG.warn("The job names the framework {}, but under bin/submit it runs on Rondo.", framework);
+            warn("The job names the framework " + framework + ", but under bin/submit it runs on Rondo.");
         }
         if (conf.get(MRJobConfig.MAP_DEBUG_SCRIPT) != null || conf.get(MRJobConfig.REDUCE_DEBUG_SCRIPT) != null) {
-            LOG.warn("The scripts of -mapdebug and -reducedebug are not run. A failure shows the task's last lines.");
+            warn("The scripts of -mapdebug and -reducedebug are not run. A failure shows the task's last lines.");
         }
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         addLaunchersFiles();
@@ -101,6 +104,11 @@ final class Submission {
                 conf.setInt(key, POLL_MILLIS);
             }
         });
+    }
+
+    private void warn(String message) {
+        LOG.warn("{}", message);
+        logged.add(message);
     }
 
     private void addLaunchersFiles() {
@@ -129,10 +137,9 @@ final class Submission {
         Set<String> missed = new TreeSet<>(hidden.keySet());
         missed.remove(SettingKey.SECRETS.key());
         if (!missed.isEmpty()) {
-            LOG.warn(
-                    "Secrets are not stored with a job, so its tasks do not get {}. They reach buckets with their"
-                            + " worker's keys, and find the worker's variable NAME in a property set to ${env.NAME}.",
-                    String.join(", ", missed));
+            warn("Secrets are not stored with a job, so its tasks do not get " + String.join(", ", missed)
+                    + ". They reach buckets with their worker's keys, and find the worker's variable NAME in a"
+                    + " property set to ${env.NAME}.");
         }
     }
 
@@ -149,10 +156,11 @@ final class Submission {
             copies.close();
         };
         boolean started = false;
-        try {
+        try (Warnings.Watch warnings = Warnings.watch(Sessions.settings(conf).flag(SettingKey.FAIL_ON_WARNING))) {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
-            CommitPlan.of(job).warning().ifPresent(LOG::warn);
-            TaskVariables.warning(conf).ifPresent(LOG::warn);
+            CommitPlan.of(job).warning().ifPresent(this::warn);
+            TaskVariables.warning(conf).ifPresent(this::warn);
+            warnings.check(logged);
             FollowedJob followed =
                     session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
             started = true;
