@@ -1,43 +1,106 @@
 package io.rondo.jdbc;
 
+import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 
-/** Keeps a position out of the future, where one mistyped year would put it ahead of all changes to come. */
-final class DatabaseClock {
-    /** A column without a zone may hold the local time of any place. */
-    private static final int EASTMOST_HOURS = 14;
-
-    private DatabaseClock() {}
-
+/**
+ * Keeps a position out of the future, where one mistyped time would put it ahead of the changes to come.
+ *
+ * @param offset the seconds by which the column's times are ahead of UTC
+ * @param assumed whether neither the column's type nor the program tells that
+ */
+record DatabaseClock(Key key, int offset, boolean assumed) {
     /**
-     * The rows whose date or time has come; all rows if the column has neither. A second is allowed for columns that
-     * round up. Sessions are in UTC.
+     * The driver replaces the server's zone with the JVM's. The log's zone is left to tell it, since initdb sets both
+     * alike.
      */
-    static Clause hasReached(Key key) {
+    private static final String SET_POSTGRES_ZONE = "SELECT set_config('TimeZone', coalesce((SELECT substr(setting, 10)"
+            + " FROM pg_db_role_setting, unnest(setconfig) setting WHERE setrole = 0 AND setting ILIKE 'TimeZone=%'"
+            + " AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))"
+            + " ORDER BY setdatabase DESC LIMIT 1), current_setting('log_timezone')), true)";
+
+    /** @param zone that of values which have none; empty for the database's */
+    static DatabaseClock of(Key key, Optional<ZoneId> zone) throws SQLException {
         SourceColumn column = key.columns().get(0);
-        if (column.dialect() == Dialect.SQLITE) { // whose times are texts, whatever the column's type
-            return Clause.of("(" + column.sql() + " NOT LIKE '____-__-__%' OR coalesce(julianday(" + column.sql()
-                    + ") <= julianday('now', '+" + EASTMOST_HOURS + " hours', '+1 second'), 1))");
-        } else if (!column.isTime() || column.jdbcType() == Types.TIME) {
-            return Clause.ALWAYS;
+        if (column.dialect() != Dialect.SQLITE && (!hasDate(column) || hasZone(column))) {
+            return new DatabaseClock(key, 0, false);
+        } else if (zone.isPresent()) {
+            return new DatabaseClock(
+                    key, zone.get().getRules().getOffset(Instant.now()).getTotalSeconds(), false);
         }
-        boolean zoned = column.typeName().equals(column.dialect() == Dialect.POSTGRES ? "timestamptz" : "TIMESTAMP");
-        int seconds = 1 + (zoned ? 0 : EASTMOST_HOURS * 3600);
-        return switch (column.dialect()) {
-            case POSTGRES -> Clause.of(column.sql() + " <= statement_timestamp() + interval '" + seconds + " s'");
-            case MARIADB -> Clause.of(column.sql() + " <= NOW(6) + INTERVAL " + seconds + " SECOND");
-            default -> byOwnClock(key, column);
+        return new DatabaseClock(key, offsetOf(key.relation().session()), true);
+    }
+
+    private static boolean hasDate(SourceColumn column) {
+        return column.isTime() && column.jdbcType() != Types.TIME;
+    }
+
+    private static boolean hasZone(SourceColumn column) {
+        return column.dialect() != Dialect.OTHER
+                && column.typeName().equals(column.dialect() == Dialect.POSTGRES ? "timestamptz" : "TIMESTAMP");
+    }
+
+    /** Sessions are in UTC, and are so again afterwards. */
+    private static int offsetOf(Session session) throws SQLException {
+        return switch (session.dialect()) {
+            case POSTGRES -> {
+                session.texts(SET_POSTGRES_ZONE);
+                int seconds = number(session, "extract(timezone FROM statement_timestamp())::int");
+                session.execute("SET LOCAL TimeZone = 'UTC'");
+                yield seconds;
+            }
+            case MARIADB ->
+                number(session, "TIMESTAMPDIFF(SECOND, NOW(), CONVERT_TZ(NOW(), '+00:00', @@global.time_zone))");
+            case SQLITE, OTHER -> 0;
         };
     }
 
+    private static int number(Session session, String expression) throws SQLException {
+        return session.query(row -> row.getInt(1), "SELECT " + expression).get(0);
+    }
+
+    /** The rows whose date or time has come; all rows if the column has neither. */
+    Clause reached() {
+        return reached(offset);
+    }
+
+    /** A second is allowed for columns that round up. */
+    private Clause reached(int ahead) {
+        SourceColumn column = key.columns().get(0);
+        String sql = column.sql();
+        int seconds = ahead + 1;
+        if (column.dialect() == Dialect.SQLITE) { // whose times are texts, whatever the column's type
+            String zoned = sql + " LIKE '%Z' OR " + sql + " GLOB '*[+-][0-9][0-9]:[0-9][0-9]'";
+            return Clause.of(
+                    "(" + sql + " NOT LIKE '____-__-__%' OR coalesce(julianday(" + sql + ") <= julianday('now',"
+                            + " CASE WHEN " + zoned + " THEN '1 second' ELSE '" + seconds + " seconds' END), 1))");
+        } else if (!hasDate(column)) {
+            return Clause.ALWAYS;
+        }
+        return switch (column.dialect()) {
+            case POSTGRES -> Clause.of(sql + " <= statement_timestamp() + interval '" + seconds + " s'");
+            case MARIADB -> Clause.of(sql + " <= NOW(6) + INTERVAL " + seconds + " SECOND");
+            default -> byOwnClock(column, seconds);
+        };
+    }
+
+    /** Whether the time of one of these rows has not come if the column is in UTC rather than in the assumed zone. */
+    boolean mayBeAhead(Clause rows) throws SQLException {
+        return assumed
+                && offset > 0
+                && key.relation()
+                        .has(rows.and(Clause.of("NOT (").plus(reached(0)).plus(")")));
+    }
+
     /** Other databases have no common way to tell the time in UTC. */
-    private static Clause byOwnClock(Key key, SourceColumn column) {
-        LocalDateTime now = LocalDateTime.now(ZoneOffset.ofHours(EASTMOST_HOURS))
-                .withNano(0)
-                .plusSeconds(2);
+    private Clause byOwnClock(SourceColumn column, int seconds) {
+        LocalDateTime now = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(seconds + 1L);
         return column.bound(column.jdbcType() == Types.DATE ? now.toLocalDate() : now)
                 .map(bound -> key.compared("<=", List.of(bound)))
                 .orElse(Clause.ALWAYS);

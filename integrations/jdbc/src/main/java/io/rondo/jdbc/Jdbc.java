@@ -5,6 +5,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.formats.row.RowType;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -138,7 +139,8 @@ public final class Jdbc {
      * Reads the rows that no committed run has read, by a column whose values rise, such as a generated id or the time of
      * a change. Rows with equal values may come in different runs, and a row that changes while it has the greatest value
      * comes again with a warning, unless that is an id or a time with a fraction of a second. Rows with a time beyond
-     * the database's clock wait. The position is committed by the same decision as the job's outputs.
+     * the database's clock wait; a time without a zone is taken to be in the database's zone. The position is committed
+     * by the same decision as the job's outputs.
      *
      * <p>A row that appears below the position is never read, and the next run warns of it. In PostgreSQL and MariaDB
      * the submission therefore waits for open transactions that may commit one, and is refused if none of them ends
@@ -150,6 +152,20 @@ public final class Jdbc {
      */
     public <R extends Record> Source<Long, R, ?> incrementalRows(
             String table, String column, Class<R> type, String position) {
+        return newRows(table, column, type, position, Optional.empty());
+    }
+
+    /**
+     * The same for a column whose dates or times have no zone, and are those of the given one. It decides only which
+     * rows lie beyond the clock: values are read as they are, and a stored position stays valid.
+     */
+    public <R extends Record> Source<Long, R, ?> incrementalRows(
+            String table, String column, Class<R> type, String position, ZoneId zone) {
+        return newRows(table, column, type, position, Optional.of(zone));
+    }
+
+    private <R extends Record> Source<Long, R, ?> newRows(
+            String table, String column, Class<R> type, String position, Optional<ZoneId> zone) {
         if (column.isBlank() || SqlWords.items(column).size() != 1 || position.isBlank()) {
             throw new IllegalPlan(
                     "incrementalRows needs one rising column of " + table + ", and a path for its position.");
@@ -159,7 +175,10 @@ public final class Jdbc {
                     + " not yet committed. Leave out Jdbc.snapshot.");
         }
         return new NewRows<>(
-                new TableSource<>(database, table, RowType.of(type), Optional.of(List.of(column))), column, position);
+                new TableSource<>(database, table, RowType.of(type), Optional.of(List.of(column))),
+                column,
+                position,
+                zone);
     }
 
     /**

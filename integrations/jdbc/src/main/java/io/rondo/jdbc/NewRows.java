@@ -7,6 +7,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Split;
 import io.rondo.engine.connector.Connectors;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,11 @@ import java.util.regex.Pattern;
 /**
  * The rows of a table above a {@link Watermark}. The greatest value is found first, then {@link OpenWriters} end, and
  * only then is the snapshot taken, which therefore has all rows below that value.
+ *
+ * @param zone that of the column's times, if the program names it
  */
-record NewRows<R>(TableSource<R> all, String column, String path) implements IncrementalSource<Long, R, Split> {
+record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
+        implements IncrementalSource<Long, R, Split> {
     /** A position holds the hashes of at most so many rows. */
     private static final int MAX_TIES = 1_000;
 
@@ -24,6 +28,8 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
     private static final Pattern FINE_TIME = Pattern.compile("\\d:\\d\\d:\\d\\d\\.\\d*[1-9]");
 
     private static final Pattern DATE = Pattern.compile("text:\\d{4}-\\d\\d-\\d\\d");
+
+    private static final String NAME_ZONE = "the column's time zone as a ZoneId, the last argument of incrementalRows.";
 
     private static final Clause NEVER = Clause.of("1 = 0");
 
@@ -97,15 +103,21 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
             throw new IllegalPlan("Some rows have no value in " + column + ", so no run would read them. Fill it in, or"
                     + " leave them out with a query.");
         }
-        Clause due = DatabaseClock.hasReached(key);
+        DatabaseClock clock = DatabaseClock.of(key, zone);
+        Clause due = clock.reached();
         Optional<List<String>> greatest = key.greatest(due, 0);
         if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
         }
         if (!due.equals(Clause.ALWAYS)) {
-            warnOfFuture(key, greatest.map(value -> key.compared(">", value)).orElse(Clause.ALWAYS), due, last);
+            warnOfFuture(key, greatest.map(value -> key.compared(">", value)).orElse(Clause.ALWAYS), clock, last);
         }
         if (greatest.isPresent()) {
+            if (clock.mayBeAhead(above(key, last).and(key.compared("=", greatest.get())))) {
+                warn("the new position " + Clause.textOf(greatest.get().get(0)) + " has been reached in the database's"
+                        + " time zone, but not in UTC. If " + column
+                        + " is in UTC, no run reads the rows written until then. Give " + NAME_ZONE);
+            }
             // An update leaves an id as it is, so no run would read it.
             List<String> changing = isId(key, greatest.get())
                     ? List.of()
@@ -115,20 +127,22 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
         return greatest;
     }
 
-    private void warnOfFuture(Key key, Clause above, Clause due, Optional<Watermark> last) throws SQLException {
-        Clause future = above.and(Clause.of("NOT (").plus(due).plus(")"));
+    private void warnOfFuture(Key key, Clause above, DatabaseClock clock, Optional<Watermark> last)
+            throws SQLException {
+        Clause future = above.and(Clause.of("NOT (").plus(clock.reached()).plus(")"));
         long rows = key.relation().count(future);
         if (rows == 0) {
             return;
         }
+        String orZone = clock.assumed() ? " If they are local times of another place, give " + NAME_ZONE : "";
         if (last.isPresent() && key.relation().has(future.and(last.get().at(key)))) {
             warn("the position " + Clause.textOf(last.get().value()) + " lies beyond the database's clock, so no change"
-                    + " is read until then. Reset the position.");
+                    + " is read until then. Reset the position if the values are wrong." + orZone);
         } else {
             warn("rows whose " + column + " lies beyond the database's clock are not read before that time (" + rows
                     + " of them, up to "
                     + key.greatest().map(value -> Clause.textOf(value.get(0))).orElse("?")
-                    + "). Correct the values if they are wrong.");
+                    + "). Correct the values if they are wrong." + orZone);
         }
     }
 
@@ -141,6 +155,10 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
 
     private void warn(String text) {
         Connectors.warn(name() + ": " + text);
+    }
+
+    private static Clause above(Key key, Optional<Watermark> last) {
+        return last.map(mark -> key.compared(">", List.of(mark.value()))).orElse(Clause.ALWAYS);
     }
 
     private static Clause ahead(Key key, Optional<Watermark> last) {
@@ -183,9 +201,7 @@ record NewRows<R>(TableSource<R> all, String column, String path) implements Inc
                     + Clause.textOf(greatest.get(0))
                     + ". They are read once a greater one shows that no more will come.");
         }
-        Clause between = last.map(mark -> key.compared(">", List.of(mark.value())))
-                .orElse(Clause.ALWAYS)
-                .and(key.compared("<", greatest));
+        Clause between = above(key, last).and(key.compared("<", greatest));
         long rowsBetween = relation.count(between);
         if (rowsBetween == 0
                 && (heldBack || taken.isEmpty())

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
+import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.engine.connector.HeldResources;
@@ -22,9 +23,13 @@ final class IncrementalRuns<R extends Record> {
 
     private final IncrementalSource<Long, R, Split> source;
 
-    @SuppressWarnings("unchecked")
     IncrementalRuns(Jdbc database, String table, String column, Class<R> type) {
-        source = (IncrementalSource<Long, R, Split>) database.incrementalRows(table, column, type, "position");
+        this(database.incrementalRows(table, column, type, "position"));
+    }
+
+    @SuppressWarnings("unchecked")
+    IncrementalRuns(Source<Long, R, ?> source) {
+        this.source = (IncrementalSource<Long, R, Split>) source;
     }
 
     List<R> next(Callable<?> beforeTasks) throws Exception {

@@ -3,6 +3,7 @@ package io.rondo.tests.jdbc;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.position.SourceTexts;
@@ -13,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -36,6 +38,10 @@ class ReadIncrementsTest extends ReadDatabases {
 
         Runs(Jdbc database, String table) {
             runs = new IncrementalRuns<>(database, table, "k", Row.class);
+        }
+
+        Runs(Jdbc database, String table, ZoneId zone) {
+            runs = new IncrementalRuns<>(database.incrementalRows(table, "k", Row.class, "position", zone));
         }
 
         Runs from(String position) {
@@ -246,7 +252,8 @@ class ReadIncrementsTest extends ReadDatabases {
         LocalDateTime east = LocalDateTime.now(ZoneOffset.ofHours(14));
         for (String type : List.of(timeType(kind), "date")) {
             String now = type.equals("date") ? east.toLocalDate().toString() : form.format(east);
-            Runs runs = orders(kind, type, "VALUES (1, 1, '2205-01-01')");
+            orders(kind, type, "VALUES (1, 1, '2205-01-01')");
+            Runs runs = new Runs(jdbc(kind), "orders", ZoneOffset.ofHours(14));
             assertEquals(List.of(), runs.nextWarning("beyond the database's clock"));
             sql(kind, "INSERT INTO orders (id, n, k) VALUES (2, 2, '2024-01-01')");
             assertEquals(List.of(2), runs.nextWarning("2205-01-01"));
@@ -257,6 +264,87 @@ class ReadIncrementsTest extends ReadDatabases {
             String type = kind == Kind.POSTGRES ? "timestamptz(0)" : "timestamp";
             Runs runs = orders(kind, type, "VALUES (1, 1, now()), (2, 2, now() + INTERVAL '1' HOUR)");
             assertEquals(List.of(1), runs.nextWarning("beyond the database's clock"));
+            runs = new Runs(jdbc(kind), "orders", ZoneOffset.ofHours(14));
+            assertEquals(List.of(1), runs.nextWarning("beyond the database's clock"), "the column's own zone counts");
+        } else {
+            orders(kind, "text", "VALUES (1, 1, datetime() || 'Z'), (2, 2, datetime('now', '1 hour') || '+00:00')");
+            Runs runs = new Runs(jdbc(kind), "orders", ZoneOffset.ofHours(14));
+            assertEquals(List.of(1), runs.nextWarning("beyond the database's clock"), "the value's own zone counts");
+        }
+    }
+
+    /** The time so many hours after that of UTC, as a literal. */
+    private static String inHours(int hours) {
+        return DateTimeFormatter.ofPattern("''uuuu-MM-dd HH:mm:ss''", Locale.ROOT)
+                .format(LocalDateTime.now(ZoneOffset.UTC).plusHours(hours));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRowThatIsHoursAheadHidesNoLaterOnes(Kind kind) throws Exception {
+        for (int hours : kind == Kind.SQLITE ? List.of(0) : List.of(0, -8)) {
+            inDatabaseZone(kind, hours, () -> {
+                Runs runs = orders(
+                        kind,
+                        timeType(kind),
+                        "VALUES (1, 1, " + inHours(hours - 1) + "), (2, 2, " + inHours(hours + 3) + ")");
+                assertEquals(List.of(1), runs.nextWarning("are not read before that time"));
+                sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, " + inHours(hours) + ")");
+                assertEquals(List.of(3), runs.nextWarning("ZoneId"));
+                return null;
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void localTimesOfANamedZoneGoOnFromAPositionThatIsAhead(Kind kind) throws Exception {
+        ZoneId tokyo = ZoneId.of("Asia/Tokyo");
+        inDatabaseZone(kind, 0, () -> {
+            Runs unnamed = orders(kind, timeType(kind), "VALUES (1, 1, " + inHours(8) + ")");
+            Runs named = new Runs(jdbc(kind), "orders", tokyo);
+            assertEquals(List.of(1), named.next());
+            sql(kind, "INSERT INTO orders (id, n, k) VALUES (0, 0, '2024-01-01'), (2, 2, " + inHours(9) + ")");
+            String position = named.runs.position.orElseThrow();
+            assertEquals(List.of(), unnamed.from(position).runs.next(() -> null));
+            assertTrue(unnamed.runs.warnings.get(0).contains("ZoneId"), unnamed.runs.warnings::toString);
+            sql(kind, "DELETE FROM orders WHERE id = 0");
+            assertEquals(List.of(2), named.next());
+            assertEquals(List.of(), named.next());
+            sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, " + inHours(10) + ")");
+            assertEquals(List.of(), named.nextWarning("are not read before that time"));
+            return null;
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void aPositionThatOnlyTheDatabasesZoneHasReachedIsReported(Kind kind) throws Exception {
+        inDatabaseZone(kind, 9, () -> {
+            Runs runs = orders(kind, timeType(kind), "VALUES (1, 1, " + inHours(0) + "), (2, 2, " + inHours(9) + ")");
+            assertEquals(List.of(1, 2), runs.nextWarning("but not in UTC"));
+            assertEquals(List.of(), runs.next());
+            assertEquals(List.of(1, 2), new Runs(jdbc(kind), "orders", ZoneOffset.ofHours(9)).next());
+            assertEquals(List.of(1), new Runs(jdbc(kind), "orders", ZoneOffset.UTC).nextWarning("are not read before"));
+            return null;
+        });
+    }
+
+    /** Runs a test while the database is so many hours ahead of UTC. SQLite has no zone. */
+    private static void inDatabaseZone(Kind kind, int hours, Callable<?> test) throws Exception {
+        setZone(kind, kind == Kind.POSTGRES ? String.valueOf(hours) : String.format(Locale.ROOT, "'%+d:00'", hours));
+        try {
+            test.call();
+        } finally {
+            setZone(kind, "DEFAULT");
+        }
+    }
+
+    private static void setZone(Kind kind, String zone) throws Exception {
+        if (kind == Kind.POSTGRES) {
+            Clients.sql(databases.postgres().adminUrl(), "ALTER DATABASE postgres SET TimeZone = " + zone);
+        } else if (kind == Kind.MARIADB) {
+            sql(kind, "SET GLOBAL time_zone = " + zone);
         }
     }
 
