@@ -18,6 +18,7 @@ import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
+import io.rondo.plan.CountedWarnings;
 import io.rondo.plan.CounterNames;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,8 +114,9 @@ final class ReportHandler {
         }
     }
 
-    /** A counter that names a file is an example, of which a job needs few. Each task may have another. */
-    private static Map<String, Long> kept(Job job, Map<String, Long> counters) {
+    /** A counter that names a file or holds a warning is an example, of which a job needs few. Each task may have another. */
+    private static Map<String, Long> kept(Job job, Map<String, Long> reported) {
+        Map<String, Long> counters = CountedWarnings.kept(reported, job.counters());
         if (namedFiles(counters) == 0 || namedFiles(job.counters()) < NAMED_FILES) {
             return counters;
         }

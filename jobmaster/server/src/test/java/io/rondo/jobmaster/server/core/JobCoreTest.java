@@ -37,6 +37,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
+import io.rondo.plan.CountedWarnings;
 import io.rondo.plan.CounterNames;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -342,6 +343,23 @@ class JobCoreTest {
             }
         }
         assertEquals("too-many-counters", driver.status(job).failure().code());
+    }
+
+    @Test
+    void aJobWhoseTasksAllHaveWarningsOfTheirOwnKeepsFew() {
+        String job = driver.submit(40, 1, "rondo:/out");
+        driver.join("w");
+        while (driver.status(job).maps().done() < 40) {
+            for (AttemptId map : driver.poll("w")) {
+                if (map.kind() == StageKind.MAP) {
+                    Map<String, Long> counters = new TreeMap<>();
+                    CountedWarnings.count(List.of("Of task " + map.task() + "."), counters);
+                    driver.report("w", new Report.MapDone(map, 1, counters));
+                }
+            }
+        }
+        List<String> warnings = CountedWarnings.of(driver.status(job).counters());
+        assertEquals(31, warnings.size(), "30 texts, and that there are more: " + warnings);
     }
 
     @Test
