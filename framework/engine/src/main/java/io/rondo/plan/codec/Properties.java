@@ -33,6 +33,8 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
+    private static final int ROUNDING_ULPS = 16;
+
     /** Each task asks again, and new method handles would have to be compiled again too. */
     private static final ClassValue<Optional<Properties>> KNOWN = new ClassValue<>() {
         @Override
@@ -77,8 +79,16 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
         return value;
     }
 
-    /** A key loses the scales of its decimals, which a constructor may restore. */
+    /**
+     * A key loses the scales of its decimals, which a constructor may restore. A vector that is normalised twice may
+     * change in its last digits.
+     */
     private static boolean same(Object one, Object other) {
+        if (one instanceof Double left && other instanceof Double right) {
+            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
+        } else if (one instanceof Float left && other instanceof Float right) {
+            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
+        }
         return one instanceof BigDecimal left && other instanceof BigDecimal right
                 ? left.compareTo(right) == 0
                 : Objects.equals(one, other);

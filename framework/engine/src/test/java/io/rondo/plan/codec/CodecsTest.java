@@ -197,6 +197,21 @@ class CodecsTest {
         }
     }
 
+    record Unit(double x, double y) {
+        Unit {
+            double length = Math.sqrt(x * x + y * y);
+            x /= length;
+            y /= length;
+        }
+    }
+
+    @Test
+    void aConstructorMayRoundOtherwiseTheSecondTime() {
+        Codec<Unit> codec = Codecs.value(Unit.class);
+        assertEquals(
+                Math.sqrt(0.5), decode(codec, encode(codec, new Unit(1, 1))).x(), 1e-15);
+    }
+
     record Taxed(String shop, long cents) {
         Taxed {
             cents = cents * 121 / 100;
