@@ -114,7 +114,7 @@ class WorkerTest {
                 ReducerCount.of(1),
                 0,
                 0,
-                Long.MAX_VALUE);
+                List.of());
         store.put("/job", Wire.of(JobFile.class).encode(new JobFile(read, sizes)));
     }
 

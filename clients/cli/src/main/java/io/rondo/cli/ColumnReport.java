@@ -16,10 +16,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The columns that a job in batches reads of each input of rows, for {@code bin/submit --explain}. */
+/** The columns that a job uses of each input of rows, for {@code bin/submit --explain}. */
 record ColumnReport(List<Columns> inputs) {
-    static final ColumnReport EMPTY = new ColumnReport(List.of());
-
     /** @param declared the number of the record's components */
     record Columns(String path, List<String> read, int declared) {}
 

@@ -32,17 +32,17 @@ final class Explanation {
     /** A cluster that the settings name is asked for the sizes of the inputs. */
     static Printout of(JobRequest request, Settings settings) {
         if (!settings.has(SettingKey.CLUSTER)) {
-            return withoutCluster(request, false);
+            return withoutCluster(request);
         }
         try (Engine cluster = ClusterEngine.connect(settings)) {
-            return printout(new JobPlanner(cluster::storage, cluster.paths()), request, false);
+            return printout(new JobPlanner(cluster::storage, cluster.paths()), request);
         }
     }
 
     /** For a job in this process or on Spark. */
-    static Printout withoutCluster(JobRequest request, boolean spark) {
+    static Printout withoutCluster(JobRequest request) {
         Storages storages = Storages.withoutStore();
-        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request, spark);
+        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request);
     }
 
     private static Storage outsideStore(String uri, Storages storages) {
@@ -53,7 +53,7 @@ final class Explanation {
         return storages.of(uri);
     }
 
-    private static Printout printout(JobPlanner planner, JobRequest request, boolean spark) {
+    private static Printout printout(JobPlanner planner, JobRequest request) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
@@ -61,8 +61,7 @@ final class Explanation {
             JobPlanner.Explained job = planner.explain(request);
             StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
-            ColumnReport columns =
-                    graph.sizes().batches() && !spark ? ColumnReport.of(graph.plan()) : ColumnReport.EMPTY;
+            ColumnReport columns = ColumnReport.of(graph.plan());
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "

@@ -41,7 +41,7 @@ record StageReport(List<StageSpec> stages) {
         List<String> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
             String location = location(step);
-            lines.add(location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.text()));
+            lines.add(location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()));
         }
         if (description.omitted() > 0 && !lines.isEmpty()) {
             lines.add(lines.size() - 1, "(" + Quantities.count(description.omitted(), "more step") + ")");
@@ -77,7 +77,8 @@ record StageReport(List<StageSpec> stages) {
                 .with("moreNames", step.moreNames())
                 .with("note", step.note())
                 .with("file", step.file())
-                .with("line", step.line());
+                .with("line", step.line())
+                .with("runs", step.runs());
     }
 
     private static List<String> names(List<Integer> numbers) {

@@ -234,7 +234,7 @@ public final class SubmitCommand extends Command {
                 JobRequest request = JobRequest.of(
                         new LoadedProgram(program, loader), words.arguments(), words.files(), job, settings, false);
                 return print(
-                        onSpark(line) ? Explanation.withoutCluster(request, true) : Explanation.of(request, settings));
+                        onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }
             Engine opened = new IdleRuns(engine.get());
             if (!workflow) { // which may run any number of jobs, and remove their outputs

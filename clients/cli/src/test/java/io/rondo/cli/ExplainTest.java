@@ -41,6 +41,14 @@ class ExplainTest {
                     .write(Text.table(args.get(1)));
             }
         }
+        class Numbers implements Program {
+            public void define(Plan plan, Args args) {
+                var next = new java.util.concurrent.atomic.AtomicLong();
+                plan.read(Text.lines(args.get(0)))
+                    .map(line -> next.incrementAndGet() + " " + line)
+                    .write(Text.table(args.get(1)));
+            }
+        }
         class Rounds implements io.rondo.client.Workflow {
             public void run(io.rondo.client.Jobs jobs, Args args) { throw new IllegalStateException("it has run"); }
         }
@@ -89,9 +97,9 @@ class ExplainTest {
             Count has 2 stages.
             map: 1 task
               Count.java:4  read in
-              Count.java:5  filter
-              Count.java:6  groupBy
-              Count.java:7  count (to shuffle)
+              Count.java:5  filter [objects]
+              Count.java:6  groupBy [objects]
+              Count.java:7  count (to shuffle) [objects, sorted shuffle: an output or a mapper sees its order]
             reduce: 3 tasks; reads map
               Count.java:7  count
               Count.java:8  write out
@@ -115,24 +123,28 @@ class ExplainTest {
         assertTrue(document.startsWith("{\"name\":\"Count\",\"plan\":[{\"name\":\"map\",\"tasks\":1,"), document);
         assertTrue(
                 document.contains("{\"step\":\"write\",\"names\":[\"out\"],\"moreNames\":0,\"note\":\"\","
-                        + "\"file\":\"Count.java\",\"line\":8}"),
+                        + "\"file\":\"Count.java\",\"line\":8,\"runs\":\"\"}"),
                 document);
     }
 
     @Test
-    void showsTheColumnsThatAJobInBatchesReads() throws IOException {
+    void showsTheColumnsThatAJobReads() throws IOException {
         Path input = Files.writeString(data.resolve("in"), "shop,net price,remark\n");
-        String batches = "-Drondo.batch-threshold=0";
-        String text = explain(ExitCode.SUCCEEDED, "Totals", input, batches);
+        String text = explain(ExitCode.SUCCEEDED, "Totals", input);
         assertTrue(text.endsWith("write out\nIt reads 2 of 3 columns of in: shop, net price\n"), text);
-        String document = explain(ExitCode.SUCCEEDED, "Totals", input, batches, "--json");
+        String document = explain(ExitCode.SUCCEEDED, "Totals", input, "--json");
         assertTrue(
                 document.contains("\"columns\":[{\"path\":\"in\",\"read\":[\"shop\",\"net price\"],\"declared\":3}]"),
                 document);
-        assertFalse(explain(ExitCode.SUCCEEDED, "Totals", input).contains("columns"));
-        assertFalse(explain(ExitCode.SUCCEEDED, "Totals", input, batches, "--engine=spark")
-                .contains("columns"));
-        assertFalse(explain(ExitCode.SUCCEEDED, "Count", input, batches).contains("columns"));
+        assertTrue(text.contains("groupBy [loop]\n"), text);
+        assertEquals(text, explain(ExitCode.SUCCEEDED, "Totals", input, "--engine=spark"));
+        assertFalse(explain(ExitCode.SUCCEEDED, "Count", input).contains("columns"));
+    }
+
+    @Test
+    void saysWhyAStepRunsInOneTask() throws IOException {
+        String text = explain(ExitCode.SUCCEEDED, "Numbers", input("in"));
+        assertTrue(text.contains("map [objects in one task: map at Count.java:24 depends on the records before]"), text);
     }
 
     @Test

@@ -26,9 +26,11 @@ import io.rondo.plan.graph.StepTypes;
 import io.rondo.plan.graph.TaskBinding;
 import io.rondo.plan.reject.TappedInput;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -178,14 +180,17 @@ final class PlanRecorder implements Plan {
      * @param functions the user's objects that the action calls; they may have captured lookups
      */
     Step add(String verb, List<Call> earlier, List<Integer> from, Action action, StepTypes types, Object... functions) {
+        List<Object> given = Arrays.stream(functions).filter(Objects::nonNull).toList();
+        Object[] objects =
+                given.stream().filter(function -> !(function instanceof Class)).toArray();
         List<Integer> asked = new ArrayList<>();
         for (Map.Entry<Integer, Lookup<?, ?>> lookup : lookups.entrySet()) {
-            if (CapturedLookups.mayAsk(functions, lookup.getValue())) {
+            if (CapturedLookups.mayAsk(objects, lookup.getValue())) {
                 asked.add(lookup.getKey());
                 looseEnds.remove(lookup.getValue());
             }
         }
-        Step step = new Step(steps.size(), verb, from, asked, action, types, withCall(earlier, verb, ""));
+        Step step = new Step(steps.size(), verb, from, asked, action, types, given, withCall(earlier, verb, ""));
         instances.add(step, functions);
         steps.add(step);
         return step;
@@ -194,7 +199,7 @@ final class PlanRecorder implements Plan {
     void showAs(Step step, List<Call> calls) {
         steps.set(
                 step.id(),
-                new Step(step.id(), step.verb(), step.inputs(), step.lookups(), step.action(), step.types(), calls));
+                new Step(step.id(), step.verb(), step.inputs(), step.lookups(), step.action(), step.types(), step.functions(), calls));
     }
 
     <K, V> Lookup<K, V> lookup(Step table) {

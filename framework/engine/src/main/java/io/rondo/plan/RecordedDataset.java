@@ -167,7 +167,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                 Code.USER,
                 new Form.Opaque(Optional.of(type)));
         return new RecordedDataset<>(
-                use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3])));
+                use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3]), type));
     }
 
     @Override

@@ -220,7 +220,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
         DataType[] types = Generics.arguments(type, Reducer.class);
-        return reduced(Instances.of(type)::make, type, StepTypes.of(types[2], types[3]), null);
+        return reduced(Instances.of(type)::make, type, StepTypes.of(types[2], types[3]), type);
     }
 
     @Override
@@ -252,14 +252,14 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
         }
     }
 
-    private <K2, V2> Dataset<K2, V2> reduced(Supplier<?> reducer, Class<?> type, StepTypes types, Object instance) {
+    private <K2, V2> Dataset<K2, V2> reduced(Supplier<?> reducer, Class<?> type, StepTypes types, Object given) {
         return new RecordedDataset<>(use().calling("reduce", CallSites.nameOf(type))
                 .reduce(
                         "reduce",
                         (Supplier<Reducer<Object, Object, Object, Object>>) reducer,
                         Code.USER,
                         types,
-                        instance));
+                        given));
     }
 
     @Override

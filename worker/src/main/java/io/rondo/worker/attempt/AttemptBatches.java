@@ -37,6 +37,11 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
+    public void failedAt(Object key) {
+        task.failedAt(key);
+    }
+
+    @Override
     public void progress() {
         attempt.checkCancelled();
     }

@@ -21,13 +21,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a job promises besides its records also holds when its steps work on batches. */
+/** What a job promises besides its records holds although its steps work on batches. */
 @MiniClusterTest(shared = true)
 class BatchesTest {
     private static final int ROWS = 3000;
@@ -59,7 +58,6 @@ class BatchesTest {
 
     private TestJob job(String kind) {
         return TestJob.of(Sales.class, kind, directory.resolve("sales.csv"), directory.resolve("out"))
-                .setting("rondo.batch-threshold", 0)
                 .reducers(1);
     }
 
@@ -111,7 +109,6 @@ class BatchesTest {
 
         private static Dataset<?, ?> steps(String kind, Supplier<Dataset<Long, Sale>> again) {
             Dataset<Long, Sale> sales = again.get();
-            AtomicInteger waiting = new AtomicInteger();
             return switch (kind) {
                 case "counts" -> sales.groupBy(Sale::shop).count();
                 case "counts of counts" ->
@@ -143,12 +140,6 @@ class BatchesTest {
                     sales.semiJoin(again.get().filter(sale -> sale.id <= 5), Sale::id, Sale::id)
                             .groupBy(sale -> "found")
                             .count();
-                case "large" ->
-                    sales.filter(sale -> sale.id <= 100)
-                            .map(sale -> "x".repeat((1 << 20) + waiting.incrementAndGet()))
-                            .map(text -> waiting.getAndDecrement())
-                            .top(1, most -> most)
-                            .keyBy(most -> "most");
                 default -> throw new IllegalArgumentException(kind);
             };
         }
@@ -161,17 +152,15 @@ class BatchesTest {
 
     @Test
     void countersCountRecordsAndNotChunks(MiniCluster cluster) throws Exception {
-        Map<String, Long> batches = cluster.run(job("counts of counts")).counters();
-        Map<String, Long> singles = cluster.run(job("counts of counts")
-                        .setting("rondo.batch-threshold", "1g")
-                        .overwriting())
-                .counters();
-        assertEquals(ROWS + 50, batches.get("rondo.map-output-records"));
-        singles.forEach((name, count) -> {
-            if (name.endsWith("-records") || name.endsWith("-groups") || name.equals("rondo.map-input-bytes")) {
-                assertEquals(count, batches.get(name), name);
-            }
-        });
+        Map<String, Long> counters = cluster.run(job("counts of counts")).counters();
+        Map.of(
+                        "rondo.map-input-records", ROWS,
+                        "rondo.map-input-bytes", (ROWS + 1) * LINE,
+                        "rondo.map-output-records", ROWS + 50,
+                        "rondo.reduce-input-records", 50 + 1,
+                        "rondo.reduce-input-groups", 50 + 1,
+                        "rondo.output-records", 1)
+                .forEach((name, count) -> assertEquals((long) count, counters.get(name), name));
     }
 
     @Test
@@ -227,10 +216,5 @@ class BatchesTest {
     @Test
     void aKeyThatChangesInAShuffleStillFindsItsPartner(MiniCluster cluster) throws Exception {
         assertEquals("id\t2\n", output("half an emoji", cluster));
-    }
-
-    @Test
-    void fewLargeResultsWaitForTheNextStep(MiniCluster cluster) throws Exception {
-        assertEquals("most\t3\n", output("large", cluster));
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** The steps of a stage, each with its line in the program. A stage without a description has only their verbs. */
 record StepList(List<Html> lines) {
     static StepList whole(StageSpec stage) {
-        return of(stage, stage.described(), StepDescription::text);
+        return of(stage, stage.described(), StepDescription::explained);
     }
 
     /** With short names, and at most {@code max} steps. */

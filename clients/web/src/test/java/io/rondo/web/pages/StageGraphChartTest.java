@@ -61,7 +61,7 @@ class StageGraphChartTest {
     }
 
     private static StageSpec stage(int number, String name, List<Feed> feeds) {
-        StepDescription step = new StepDescription("read", List.of(name), 0, "", name + ".java", 12);
+        StepDescription step = new StepDescription("read", List.of(name), 0, "", name + ".java", 12, "");
         List<Integer> reads = feeds.stream().map(Feed::stage).toList();
         return new StageSpec(
                 number, "", 1, reads, List.of(), true, Optional.of(new StageDescription(List.of(step), 0, feeds)));

@@ -9,6 +9,7 @@ import io.rondo.engine.planner.SideInputs;
 import io.rondo.plan.io.TaskOutputs;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.TaskThread;
+import io.rondo.plan.loop.Cursor;
 import io.rondo.plan.spi.LocalEngine;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.StrictEmitter;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The context that user code gets in a local run. */
-final class LocalContext implements TaskContext {
+final class LocalContext implements TaskContext, Cursor.Origins {
     private final String attempt;
     private final int task;
     private final LocalEngine.Job job;
@@ -29,6 +30,7 @@ final class LocalContext implements TaskContext {
     private final TaskThread thread = new TaskThread();
     private final Map<String, StrictEmitter<Object, Object>> named = new TreeMap<>();
     private final Function<String, Storage> storages;
+    private final Cursor cursor = new Cursor(this);
     private String input = "";
     private long offset;
 
@@ -52,6 +54,20 @@ final class LocalContext implements TaskContext {
     void at(String uri, long inputOffset) {
         input = uri;
         offset = inputOffset;
+    }
+
+    Cursor cursor() {
+        return cursor;
+    }
+
+    @Override
+    public Object place(int row) {
+        return input;
+    }
+
+    @Override
+    public long offset(int row) {
+        return offset;
     }
 
     @Override
@@ -114,11 +130,11 @@ final class LocalContext implements TaskContext {
 
     @Override
     public String input() {
-        return input;
+        return cursor.offset() == Cursor.BY_KEY ? input : (String) cursor.place();
     }
 
     @Override
     public long inputOffset() {
-        return offset;
+        return cursor.offset() == Cursor.BY_KEY ? offset : cursor.offset();
     }
 }

@@ -6,6 +6,9 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.planner.JobPlanner;
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.Plans;
+import io.rondo.plan.batch.BatchReader;
+import io.rondo.plan.batch.BatchWriter;
+import io.rondo.plan.batch.Column;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.io.ConnectorFailure;
 import io.rondo.plan.io.DirectCommit;
@@ -16,6 +19,8 @@ import io.rondo.plan.local.EncodedRecord;
 import io.rondo.plan.local.KeptCounters;
 import io.rondo.plan.local.LocalShuffle;
 import io.rondo.plan.local.SortedGroups;
+import io.rondo.plan.operator.BatchHost;
+import io.rondo.plan.operator.BatchSource;
 import io.rondo.plan.shuffle.BroadcastTable;
 import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.shuffle.ShuffleShape;
@@ -38,12 +43,13 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Runs the tasks of one job in this thread, stage after stage, as simply as possible. As on a cluster, each task
+ * Runs the tasks of one job in this thread, stage after stage, through the operators of any other job. As on a cluster, each task
  * defines the plan anew, so that none sees another's mapper or reducer.
  */
 final class LocalRun {
@@ -137,6 +143,9 @@ final class LocalRun {
         private void read(InputSplit split, Pipeline pipeline) throws Exception {
             try (SplitReader reader = SplitReader.of(
                     graph.plan(), split, slice -> storages.apply(slice.uri()).open(slice))) {
+                if (pipeline.source().isPresent()) {
+                    readBatches(reader, pipeline.source().get());
+                }
                 while (reader.next()) {
                     context.at(reader.input(), reader.offset());
                     BorrowedView<?> key = BorrowedView.of(reader.key());
@@ -144,6 +153,17 @@ final class LocalRun {
                     pipeline.accept(key.value(), value.value());
                     key.end();
                     value.end();
+                }
+            }
+        }
+
+        private void readBatches(SplitReader reader, BatchSource source) throws Exception {
+            int[] rows = new int[Column.BATCH_ROWS];
+            for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
+                source.begin(slice, reader.input());
+                for (int count; (count = slice.nextBatch(rows)) >= 0; ) {
+                    context.at(reader.input(), reader.offset());
+                    source.accept(rows, count);
                 }
             }
         }
@@ -182,6 +202,16 @@ final class LocalRun {
         @Override
         public Emitter<Object, Object> write(int output) throws IOException {
             return strict(outputs.open(output));
+        }
+
+        @Override
+        public Optional<BatchWriter> batches(int output) {
+            return outputs.batches(output);
+        }
+
+        @Override
+        public Optional<BatchHost> batchHost() {
+            return Optional.of(new LocalBatches(context.cursor(), scratch(), LocalRun.this::records));
         }
 
         @Override

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives a job that works on batches in this process fewer, longer tasks. A task that reads a few columns of a split is
+ * Gives a large job in this process fewer, longer tasks. A task that reads a few columns of a split is
  * over so soon that starting it would be a good part of its time, and more tasks than slots gain nothing here. Tasks that
  * write an output stay as they are, since each leaves a file, except those that sort a small result.
  */
@@ -71,14 +71,7 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
                 steps.set(step.id(), new JobSizes.StepSize(size.bytes(), 1, size.boundaries()));
             }
         }
-        return new JobSizes(
-                sizes.splits(),
-                steps,
-                sizes.broadcastLimit(),
-                sizes.foldBuffer(),
-                sizes.mergeWidth(),
-                sizes.batches(),
-                sizes.keyFilters());
+        return sizes.with(steps);
     }
 
     /** Several tasks for such a sort need two more stages: one chooses key ranges, and one sends the records again. */

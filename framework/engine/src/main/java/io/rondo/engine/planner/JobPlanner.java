@@ -24,11 +24,15 @@ import io.rondo.plan.reject.RejectLines;
 import io.rondo.plan.stage.JobLimits;
 import io.rondo.plan.stage.JobSizes;
 import io.rondo.plan.stage.Layouts;
+import io.rondo.plan.stage.ObjectStep;
+import io.rondo.plan.stage.ObjectSteps;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.BucketLayout;
 import io.rondo.plan.storage.JobStorages;
 import io.rondo.plan.storage.Storage;
+import io.rondo.plan.usage.CopiedConstants;
+import io.rondo.plan.usage.PlanEffects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +57,7 @@ public final class JobPlanner {
     private final Function<String, Storage> storages;
     private final PathResolution paths;
     private final boolean checksOutputs;
-    private final boolean plain;
+    private final boolean readsAll;
 
     /** @param storages finds the storage of a URI */
     public JobPlanner(Function<String, Storage> storages, PathResolution paths) {
@@ -61,7 +65,7 @@ public final class JobPlanner {
     }
 
     /**
-     * For an engine whose tasks take single records only.
+     * For the local runner, which has no positions.
      *
      * @param checksOutputs false if results stay in memory, so that an output may exist or be an input
      */
@@ -69,8 +73,8 @@ public final class JobPlanner {
         this(storages, paths, checksOutputs, true);
     }
 
-    private JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs, boolean plain) {
-        this.plain = plain;
+    private JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs, boolean readsAll) {
+        this.readsAll = readsAll;
         this.storages = storages;
         this.paths = paths;
         this.checksOutputs = checksOutputs;
@@ -218,7 +222,7 @@ public final class JobPlanner {
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
     private Increments increments(JobPlan plan, JobRequest request) {
         String option = request.settings().getOrDefault(SettingKey.INCREMENTAL.key(), "");
-        Map<Integer, String> positions = plain ? Map.of() : IncrementalInputs.of(plan, option);
+        Map<Integer, String> positions = readsAll ? Map.of() : IncrementalInputs.of(plan, option);
         return new Increments(plan, positions, request.settings(), storages, paths);
     }
 
@@ -234,35 +238,37 @@ public final class JobPlanner {
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
         List<List<InputSplit>> ofTasks = byInput;
-        JobSizes sizes = sizes(plan, byInput, request);
-        if (sizes.batches() && paths.local()) {
-            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan), request.reducers());
+        PlanEffects effects = new PlanEffects(plan);
+        CopiedConstants.refuse(plan, effects);
+        List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
+        JobSizes sizes = sizes(plan, byInput, objectSteps, request);
+        if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
+            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
             ofTasks = fewer.splits(byInput);
-            sizes = fewer.partitions(sizes(plan, ofTasks, request));
+            sizes = fewer.partitions(sizes(plan, ofTasks, objectSteps, request));
         }
-        StageGraph graph = cut(plan, ofTasks, sizes, request);
+        StageGraph graph = cut(plan, effects, ofTasks, sizes, request);
         PlannedJob job = new PlannedJob(
                 graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions, replaced);
         checkSize(job);
         return job;
     }
 
-    private JobSizes sizes(JobPlan plan, List<List<InputSplit>> splits, JobRequest request) {
+    private JobSizes sizes(JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
         if (foldBuffer == 0 && paths.local()) {
             foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
         }
-        long batchThreshold = plain ? Long.MAX_VALUE : bytes(SettingKey.BATCH_THRESHOLD, request);
-        return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, batchThreshold);
+        return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, objectSteps);
     }
 
-    private StageGraph cut(JobPlan plan, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+    private StageGraph cut(JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
         KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         JobStorages.Use files = JobStorages.use(storages);
         try (files) {
-            return StageGraph.of(plan, sampler.withRanges(plan, sizes));
+            return StageGraph.of(plan, sampler.withRanges(plan, effects, sizes));
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }

@@ -19,6 +19,7 @@ import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
 import io.rondo.plan.storage.Storage;
 import io.rondo.plan.task.Pipeline;
+import io.rondo.plan.usage.PlanEffects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,7 +29,8 @@ import java.util.function.Function;
 /**
  * Chooses the key ranges of a total order that no shuffle precedes. It runs the steps before it on records from evenly
  * spaced splits, as Hadoop's InputSampler does for TeraSort. That saves the job a planning task and a pass over its
- * records.
+ * records. A step that could tell that it runs twice, since it may call a service or change what it shares, leaves the
+ * sample to that task.
  */
 final class KeySampler {
     private static final int MAX_SPLITS = 16;
@@ -52,13 +54,13 @@ final class KeySampler {
     }
 
     /** Adds the key ranges that can be found here. A step whose sample is empty is left to a planning task. */
-    JobSizes withRanges(JobPlan plan, JobSizes sizes) {
+    JobSizes withRanges(JobPlan plan, PlanEffects effects, JobSizes sizes) {
         JobSizes found = sizes;
         for (int step : plan.needed().stream().toArray()) {
             if (plan.steps().get(step).action() instanceof Action.Gather gather
                     && gather.format().totalOrder()) {
                 int partitions = sizes.partitions(step, gather.format());
-                if (partitions > 1 && followsInputs(plan, step)) {
+                if (partitions > 1 && followsInputs(plan, step) && isRepeatable(plan, effects, step)) {
                     // With any ranges at all, the map stages send their records straight to this shuffle.
                     StageGraph graph = StageGraph.of(plan, sizes.with(step, List.of(new byte[0])));
                     int records = (int) Math.min(MAX_RECORDS, (long) RECORDS_PER_RANGE * partitions);
@@ -77,6 +79,11 @@ final class KeySampler {
                 .allMatch(action -> action instanceof Action.Read
                         || (action instanceof Action.Each each && !(each.form() instanceof Form.Pipe))
                         || action instanceof Action.Union);
+    }
+
+    private static boolean isRepeatable(JobPlan plan, PlanEffects effects, int step) {
+        return plan.leadingTo(step).stream()
+                .noneMatch(id -> effects.of(plan.steps().get(id)).leavesTrace());
     }
 
     private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps, int records) {

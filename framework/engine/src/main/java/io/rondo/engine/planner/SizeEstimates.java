@@ -2,12 +2,14 @@ package io.rondo.engine.planner;
 
 import io.rondo.plan.InputSplit;
 import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.JoinType;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.stage.JobSizes;
+import io.rondo.plan.stage.Layouts;
+import io.rondo.plan.stage.ObjectStep;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -35,7 +37,6 @@ public final class SizeEstimates {
      * The sizes of a job, without key ranges.
      *
      * @param splits of each input
-     * @param batchThreshold the bytes of input from which tasks work on batches
      */
     public static JobSizes of(
             JobPlan plan,
@@ -43,7 +44,7 @@ public final class SizeEstimates {
             ReducerCount reducers,
             long broadcastLimit,
             long foldBuffer,
-            long batchThreshold) {
+            List<ObjectStep> objectSteps) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
         List<BitSet> inputs = new ArrayList<>();
         List<Estimate> estimates = new ArrayList<>();
@@ -71,8 +72,9 @@ public final class SizeEstimates {
                 broadcastLimit,
                 (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
                 MERGE_WIDTH,
-                Arrays.stream(inputBytes).sum() >= batchThreshold,
-                true);
+                true,
+                true,
+                objectSteps);
     }
 
     /** The fold buffer of tasks that run in this process. */
@@ -107,6 +109,6 @@ public final class SizeEstimates {
             return new Estimate(first.bytes * LEFT_BY_FOLD, first.share);
         }
         Estimate all = new Estimate(inputs.stream().mapToDouble(Estimate::bytes).sum(), first.share);
-        return step.verb().equals("filter") ? all.times(LEFT_BY_FILTER) : all;
+        return Layouts.formOf(step.action()) instanceof Form.Filter ? all.times(LEFT_BY_FILTER) : all;
     }
 }

@@ -9,6 +9,11 @@ import java.util.function.Supplier;
 
 /** What a step does. */
 public sealed interface Action {
+    /** Whether its records may come from other tasks, and thus as copies. */
+    default boolean movesRecords() {
+        return this instanceof Gather || this instanceof Join || this instanceof Broadcast;
+    }
+
     /** Who wrote a mapper or reducer, and what it does to keys. */
     enum Code {
         /** The engine's, around a function of the user; it emits the keys that it gets, in their order. */

@@ -11,6 +11,7 @@ import java.util.List;
  * @param inputs the steps whose records it takes
  * @param lookups the {@link Action.Broadcast} steps whose tables its functions may ask
  * @param types of the records that it leaves
+ * @param functions the user's objects that it calls, or the class of its mapper or reducer
  * @param calls those that it carries out, in the program's order; none in the plan of a task
  */
 public record Step(
@@ -20,4 +21,11 @@ public record Step(
         List<Integer> lookups,
         Action action,
         StepTypes types,
-        List<Call> calls) {}
+        List<Object> functions,
+        List<Call> calls) {
+    /** Its name in a message, such as {@code filter at Sales.java:12}. */
+    public String shown() {
+        Call call = calls.isEmpty() ? null : calls.get(calls.size() - 1);
+        return call == null || call.line() == 0 ? verb : call.verb() + " at " + call.file() + ":" + call.line();
+    }
+}

@@ -25,6 +25,9 @@ public interface BatchHost {
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
     void failed();
 
+    /** Names the key at which a join has failed, for the message. */
+    default void failedAt(Object key) {}
+
     /** Throws if the attempt was cancelled. */
     void progress();
 

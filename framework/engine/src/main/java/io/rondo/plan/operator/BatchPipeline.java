@@ -13,6 +13,7 @@ import io.rondo.plan.shuffle.Groups;
 import io.rondo.plan.stage.JoinStrategy;
 import io.rondo.plan.stage.Layouts;
 import io.rondo.plan.stage.Layouts.Layout;
+import io.rondo.plan.stage.Modes;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Operator;
 import io.rondo.plan.stage.Shuffle;
@@ -26,11 +27,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * The operators of one attempt that work on batches. Records stay in batches as long as the next operator can take
- * them. Single records are collected into batches for a table, and for a function of record classes. For one thread.
+ * The operators of one attempt that work on batches, as the plan's {@link Modes} say. For one thread.
  */
 public final class BatchPipeline implements Closeable {
     /** The same attempt's operators as they take single records. */
@@ -75,6 +77,7 @@ public final class BatchPipeline implements Closeable {
     private final StageGraph graph;
     private final Stage stage;
     private final int task;
+    private final Modes modes;
     private final Layouts layouts;
     private final BatchHost host;
     private final Singles singles;
@@ -97,28 +100,36 @@ public final class BatchPipeline implements Closeable {
         this.task = task;
         this.graph = graph;
         this.stage = stage;
-        this.layouts = graph.layouts().orElseThrow();
+        this.modes = graph.modes().orElseThrow();
+        this.layouts = modes.layouts();
         this.host = host;
         this.singles = singles;
         this.narrow = new NarrowSteps(host.cursor());
     }
 
+    /** Opens the loops from the last to the first, since a thousand that open each other would overflow the stack. */
+    public void prepare(Operator head) throws Exception {
+        NavigableMap<Integer, Operator> reached = new TreeMap<>(Map.of(head.id(), head));
+        for (Integer id = head.id(); id != null; id = reached.higherKey(id)) {
+            singles.consumers(reached.get(id)).forEach(next -> reached.put(next.id(), next));
+        }
+        for (Operator operator : reached.descendingMap().values()) {
+            if (operator.operation() instanceof Operation.Each && modes.worksOnBatches(operator)) {
+                sink(operator);
+            }
+        }
+    }
+
     /** Takes the batches of a task's readers. Empty if the records cannot be built of columns. */
     public Optional<BatchSource> source(Operator read) throws Exception {
-        Layout layout = layouts.evenIfMutable(read.step()).orElse(null);
-        if (layout == null
-                || layout.keys().type() != Long.class
-                || !layout.values().type().isRecord()) {
-            return Optional.empty();
-        }
-        Shape rows = layout.values();
-        Optional<Shape> components = rows.isRecord() ? Optional.of(rows) : Shape.ofComponents(rows.type());
+        Optional<Shape> components = modes.columnsRead(read);
         if (components.isEmpty()) {
             return Optional.empty();
         }
+        Layout layout = layouts.evenIfMutable(read.step()).orElseThrow();
         BatchSink next =
                 layouts.after(read.step()).isPresent() ? output(read) : narrow.into(layout, singles.output(read));
-        return Optional.of(new BatchSource(components.get(), rows, host.cursor(), next));
+        return Optional.of(new BatchSource(components.get(), layout.values(), host.cursor(), next));
     }
 
     /** Takes the records of a shuffle that is in chunks. */
@@ -130,7 +141,7 @@ public final class BatchPipeline implements Closeable {
             Layouts.Join layout = layouts.join(next.step(), join.join()).orElseThrow();
             receiver =
                     new BucketJoin(join.join(), layout, maxBytes, host, singles.partition(join.right()), output(next));
-        } else if (holds(receive.step())) {
+        } else if (Modes.holds(receive.step())) {
             Layout layout = layouts.before(receive.step(), 0).orElseThrow();
             receiver = HeldRecords.receiver(layout, host, output(receive, layout));
         } else {
@@ -139,11 +150,6 @@ public final class BatchPipeline implements Closeable {
         }
         ends.put(receive.id(), receiver::finish);
         return receiver;
-    }
-
-    /** Whether a step's shuffle in chunks only holds its input for a lookup. */
-    private static boolean holds(Step step) {
-        return !(step.action() instanceof Action.Gather || step.action() instanceof Action.Join);
     }
 
     private BatchSink afterFold(Layouts.Fold fold, Operator receive, Operator next) throws Exception {
@@ -165,7 +171,7 @@ public final class BatchPipeline implements Closeable {
     /** Takes single records for an operator, if that must have batches or is much quicker with them. */
     public Optional<Emitter<Object, Object>> collector(Operator operator) throws Exception {
         if (!collectors.containsKey(operator.id())) {
-            Optional<Layout> in = wanted(operator);
+            Optional<Layout> in = modes.collects(operator);
             if (in.isEmpty() || sink(operator).isEmpty()) {
                 return Optional.empty();
             }
@@ -173,65 +179,6 @@ public final class BatchPipeline implements Closeable {
                     operator.id(), new Collector(in.get(), host, sink(operator).orElseThrow()));
         }
         return Optional.of(collectors.get(operator.id()).emitter());
-    }
-
-    private Optional<Layout> wanted(Operator operator) {
-        Operation operation = operator.operation();
-        Step step = operator.step();
-        if (operation instanceof Operation.HashJoin join) {
-            return layouts.join(step, join.join()).map(Layouts.Join::left);
-        } else if (operation instanceof Operation.Measure measure
-                && measure.table().inChunks()) {
-            return Optional.of(new Layout(Shape.NOTHING, Shape.NOTHING));
-        } else if (operation instanceof Operation.Send send && step.action() instanceof Action.Join) {
-            return send.shuffle().inChunks() ? Optional.of(sideOf(step, send.shuffle())) : Optional.empty();
-        } else if (operation instanceof Operation.Send send && send.shuffle().inChunks() && holds(step)) {
-            return layouts.before(step, 0);
-        } else if (operation instanceof Operation.Send send && folds(step, send.shuffle())) {
-            return layouts.before(step, 0)
-                    .filter(in -> send.shuffle().inChunks() || in.values().isRecord());
-        } else if (operation instanceof Operation.Each) {
-            boolean records =
-                    layouts.after(step).filter(out -> out.values().isRecord()).isPresent();
-            return layouts.before(step, 0).filter(in -> records || in.values().isRecord() || mustFoldInTable(operator));
-        }
-        return Optional.empty();
-    }
-
-    private static boolean folds(Step step, Shuffle shuffle) {
-        return shuffle.inChunks()
-                ? step.action() instanceof Action.Gather
-                : shuffle.format().fold().isPresent();
-    }
-
-    /** A mere count is as quick in the buffer of a sorted shuffle. */
-    private boolean mustFoldInTable(Operator start) {
-        return layouts.fold(start.step()).isPresent()
-                && (start.step().verb().equals("aggregate")
-                        || shuffleAfter(start).filter(Shuffle::inChunks).isPresent());
-    }
-
-    private Optional<Shuffle> shuffleAfter(Operator start) {
-        List<Operator> next = singles.consumers(start);
-        return next.size() == 1 && next.get(0).operation() instanceof Operation.Send send
-                ? Optional.of(send.shuffle())
-                : Optional.empty();
-    }
-
-    /** The join in whose stage a shuffle in chunks ends. */
-    private Operation.BucketJoin joinOf(Step step) {
-        return graph.operators().stream()
-                .filter(operator ->
-                        operator.step().id() == step.id() && operator.operation() instanceof Operation.BucketJoin)
-                .map(operator -> (Operation.BucketJoin) operator.operation())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Layout sideOf(Step step, Shuffle shuffle) {
-        Operation.BucketJoin join = joinOf(step);
-        Layouts.Join layout = layouts.join(step, join.join()).orElseThrow();
-        return join.right().id() == shuffle.id() ? layout.right() : layout.left();
     }
 
     /** Takes the batches that an operator leaves. */
@@ -258,12 +205,12 @@ public final class BatchPipeline implements Closeable {
     /** An operator as it takes batches. Empty if it cannot. */
     private Optional<BatchSink> sink(Operator operator) throws Exception {
         if (!sinks.containsKey(operator.id())) {
-            sinks.put(operator.id(), Optional.ofNullable(open(operator)));
+            sinks.put(operator.id(), Optional.ofNullable(modes.takesBatches(operator) ? open(operator) : null));
         }
         return sinks.get(operator.id());
     }
 
-    /** Null if the operator takes no batches. */
+    /** Null if a table or an output turns out to take no batches. */
     private BatchSink open(Operator operator) throws Exception {
         Operation operation = operator.operation();
         if (operation instanceof Operation.Each each) {
@@ -274,44 +221,33 @@ public final class BatchPipeline implements Closeable {
             return sender(operator, send.shuffle());
         } else if (operation instanceof Operation.Write write) {
             return writer(operator, write.output());
-        } else if (operation instanceof Operation.Measure measure
-                && measure.table().inChunks()) {
-            Emitter<Object, Object> out = singles.output(operator);
-            ends.put(
-                    operator.id(),
-                    () -> out.emit(new byte[0], (double)
-                            senders.get(measure.table().id()).tableBytes()));
-            return batch -> {};
         }
-        return null;
+        Shuffle table = ((Operation.Measure) operation).table();
+        Emitter<Object, Object> out = singles.output(operator);
+        ends.put(operator.id(), () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
+        return batch -> {};
     }
 
     private BatchSink each(Operator operator, Form form) throws Exception {
-        Layout in = layouts.before(operator.step(), 0).orElse(null);
-        Layout out = layouts.after(operator.step()).orElse(null);
+        Layout in = layouts.before(operator.step(), 0).orElseThrow();
         if (Layouts.isStart(operator.step())) {
-            Layouts.Fold fold = layouts.fold(operator.step()).orElse(null);
-            if (fold == null) {
-                return null;
-            }
-            Shuffle shuffle = shuffleAfter(operator).orElse(null);
+            Layouts.Fold fold = layouts.fold(operator.step()).orElseThrow();
+            Shuffle shuffle = modes.shuffleAfter(operator).orElse(null);
             BatchSink table = folding(operator, fold, shuffle, singles.output(operator));
             if (form instanceof Form.PairAsKey) {
                 return batch -> table.accept(batch.withPairsAsKeys(in.keys(), in.values()));
             }
             return form instanceof Form.Start ? table : narrow.keyBy(value -> value, in.values(), fold.keys(), table);
-        } else if (in == null || out == null) {
-            return null;
-        } else if (form instanceof Form.Filter filter) {
+        }
+        Layout out = layouts.after(operator.step()).orElseThrow();
+        if (form instanceof Form.Filter filter) {
             return narrow.filter(filter.test(), in.values(), output(operator));
         } else if (form instanceof Form.KeyBy keyBy) {
             return narrow.keyBy(keyBy.function(), in.values(), out.keys(), output(operator));
         } else if (form instanceof Form.MapValue map) {
             return narrow.map(map.function(), in.values(), out.values(), output(operator));
-        } else if (form instanceof Form.MapWithKey map) {
-            return narrow.mapWithKey(map.function(), in, out.values(), output(operator));
         }
-        return null;
+        return narrow.mapWithKey(((Form.MapWithKey) form).function(), in, out.values(), output(operator));
     }
 
     private BatchSink folding(Operator operator, Layouts.Fold fold, Shuffle shuffle, Emitter<Object, Object> out) {
@@ -325,20 +261,17 @@ public final class BatchPipeline implements Closeable {
 
     private BatchSink sender(Operator operator, Shuffle shuffle) throws Exception {
         Step step = operator.step();
-        if (folds(step, shuffle)) {
-            Optional<Layouts.Fold> fold = layouts.fold(step);
-            return fold.isEmpty() ? null : folding(operator, fold.get(), shuffle, singles.input(operator));
-        } else if (!shuffle.inChunks()) {
-            return null;
-        } else if (holds(step)) {
+        if (Modes.folds(operator)) {
+            return folding(operator, layouts.fold(step).orElseThrow(), shuffle, singles.input(operator));
+        } else if (Modes.holds(step)) {
             int partition = (int) ((long) task * shuffle.partitions() / stage.tasks());
             return HeldRecords.sender(
                     layouts.before(step, 0).orElseThrow(), shuffle, partition, host, singles.input(operator));
         }
-        Operation.BucketJoin join = joinOf(step);
+        Operation.BucketJoin join = modes.joinOf(step);
         boolean onlyKeys = join.join().type().filters() && join.right().id() == shuffle.id();
         JoinSender sender = new JoinSender(
-                sideOf(step, shuffle),
+                modes.sideOf(step, shuffle),
                 onlyKeys,
                 keyFilter(operator, join, shuffle),
                 host,
@@ -360,17 +293,14 @@ public final class BatchPipeline implements Closeable {
         singles.count(CounterNames.KEY_FILTERS);
         return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
             KeyFilter.Builder keys =
-                    new KeyFilter.Builder(sideOf(send.step(), filter.side()).keys());
+                    new KeyFilter.Builder(modes.sideOf(send.step(), filter.side()).keys());
             host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
             return keys.build();
         }));
     }
 
     private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
-        Layouts.Join layout = layouts.join(operator.step(), join.join()).orElse(null);
-        if (layout == null) {
-            return null;
-        }
+        Layouts.Join layout = layouts.join(operator.step(), join.join()).orElseThrow();
         long maxBytes = graph.sizes().broadcastLimit() / SHARE_OF_UNMEASURED_TABLE;
         BroadcastSide side = host.shared(
                 operator.id(),
@@ -387,10 +317,8 @@ public final class BatchPipeline implements Closeable {
 
     private BatchSink writer(Operator operator, int output) throws Exception {
         Emitter<Object, Object> records = singles.input(operator);
-        Layout in = layouts.before(operator.step(), 0).orElse(null);
-        BatchWriter writer = in == null || !in.values().isRecord()
-                ? null
-                : singles.writer(output).orElse(null);
+        Layout in = layouts.before(operator.step(), 0).orElseThrow();
+        BatchWriter writer = singles.writer(output).orElse(null);
         if (writer == null) {
             return null;
         }

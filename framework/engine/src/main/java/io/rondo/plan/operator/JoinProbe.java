@@ -134,10 +134,14 @@ final class JoinProbe implements BatchSink {
 
     private void call(PairLoop loop, int[] leftRows, int[] rightRows, int[] rows, int count, Batch of)
             throws Exception {
-        if (join.exchanged()) {
-            loop.run(rightRows, leftRows, rows, count, of.enter(host.cursor()));
-        } else {
-            loop.run(leftRows, rightRows, rows, count, of.enter(host.cursor()));
+        Cursor cursor = of.enter(host.cursor());
+        try {
+            loop.run(join.exchanged() ? rightRows : leftRows, join.exchanged() ? leftRows : rightRows, rows, count, cursor);
+        } catch (Exception e) {
+            RowGetter keys = layout.left().keys().getter();
+            keys.bind(of.keys(layout.left().keys()));
+            host.failedAt(keys.get(cursor.row));
+            throw e;
         }
     }
 

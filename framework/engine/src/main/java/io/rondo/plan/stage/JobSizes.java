@@ -1,6 +1,7 @@
 package io.rondo.plan.stage;
 
 import io.rondo.plan.graph.ShuffleFormat;
+import io.rondo.plan.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +14,10 @@ import java.util.List;
  * @param broadcastLimit the largest side of a join that is sent to every task, in bytes of its table
  * @param foldBuffer the bytes of keys that a task folds in memory before it spills; it decides which values meet first
  * @param mergeWidth the number of spills or segments that are folded at once, for the same reason
- * @param batches whether tasks work on batches of columns where they can
+ * @param batches false only in a small job of an older client, which has cut its stages for single records
  * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
  *     their stages without that
+ * @param objectSteps those that must not work on batches
  */
 public record JobSizes(
         List<Integer> splits,
@@ -24,7 +26,8 @@ public record JobSizes(
         int foldBuffer,
         int mergeWidth,
         boolean batches,
-        boolean keyFilters) {
+        boolean keyFilters,
+        List<ObjectStep> objectSteps) {
     /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
     private static final int FILTERING_SIDE = 4;
 
@@ -39,7 +42,16 @@ public record JobSizes(
     public JobSizes with(int step, List<byte[]> boundaries) {
         List<StepSize> changed = new ArrayList<>(steps);
         changed.set(step, new StepSize(steps.get(step).bytes, steps.get(step).partitions, boundaries));
-        return new JobSizes(splits, changed, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters);
+        return with(changed);
+    }
+
+    public JobSizes with(List<StepSize> others) {
+        return new JobSizes(splits, others, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters, objectSteps);
+    }
+
+    /** Whether all records of a step must go through one task. */
+    boolean isAlone(Step step) {
+        return objectSteps.stream().anyMatch(found -> found.step() == step.id() && found.alone());
     }
 
     /** Whether the keys of a side of so many bytes may filter the other side. */

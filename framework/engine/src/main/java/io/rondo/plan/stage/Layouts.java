@@ -13,7 +13,9 @@ import io.rondo.plan.loop.Shape;
 import io.rondo.plan.table.KeyHashes;
 import io.rondo.plan.usage.NeededComponents;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -24,7 +26,7 @@ import java.util.Optional;
  *
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
- * step.
+ * step. Nor do the steps that {@link ObjectSteps} has found work on batches.
  */
 public final class Layouts {
     /** The columns of a step's records. */
@@ -52,8 +54,17 @@ public final class Layouts {
     /** The steps whose records reach an output or a user's mapper in their order. */
     private final BitSet seen = new BitSet();
 
-    public Layouts(JobPlan plan) {
+    private final BitSet takingObjects = new BitSet();
+
+    /** The steps that make the results of folds, by the ids of their shuffles. */
+    private final Map<Integer, Step> ends = new HashMap<>();
+
+    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
         this.plan = plan;
+        objectSteps.forEach(found -> takingObjects.set(found.step()));
+        plan.steps().stream()
+                .filter(Layouts::isEnd)
+                .forEach(end -> ends.put(end.inputs().get(0), end));
         this.needed = NeededComponents.of(plan);
         BitSet running = plan.needed();
         for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
@@ -82,7 +93,7 @@ public final class Layouts {
 
     /** The records that a step leaves. */
     public Optional<Layout> after(Step step) {
-        return evenIfMutable(step).filter(Layout::isImmutable);
+        return evenIfMutable(step).filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
     }
 
     /** The same for records that nobody else has, as a reader makes them. */
@@ -93,7 +104,7 @@ public final class Layouts {
     /** The records that a step takes from one of its inputs. */
     public Optional<Layout> before(Step step, int input) {
         return layout(input(step, input).types(), needed.ofSide(step.id(), input))
-                .filter(Layout::isImmutable);
+                .filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
     }
 
     private Step input(Step step, int index) {
@@ -151,6 +162,12 @@ public final class Layouts {
         return form instanceof Form.Start || form instanceof Form.ValueAsKey || form instanceof Form.PairAsKey;
     }
 
+    /** Whether a step makes the results of the fold of the shuffle before it. */
+    static boolean isEnd(Step step) {
+        Form form = formOf(step.action());
+        return form instanceof Form.Finish || form instanceof Form.KeyAsValue || form instanceof Form.KeyAsPair;
+    }
+
     /** Whether a shuffle only brings equal keys together to fold them, and no step sees their order. */
     boolean foldsUnsorted(Step step, Action.Gather gather) {
         return gather.reducer().isEmpty()
@@ -158,9 +175,7 @@ public final class Layouts {
                 && step.lookups().isEmpty()
                 && !seen.get(step.id())
                 && foldInto(step).isPresent()
-                // The step that finishes an aggregation is the next of the plan.
-                && after(isStart(input(step, 0)) ? plan.steps().get(step.id() + 1) : step)
-                        .isPresent();
+                && after(ends.getOrDefault(step.id(), step)).isPresent();
     }
 
     /** @param join the step's action, or the same with its sides exchanged */

@@ -32,7 +32,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
-        this.layouts = sizes.batches() ? Optional.of(new Layouts(plan)) : Optional.empty();
+        this.layouts = sizes.batches() ? Optional.of(new Layouts(plan, sizes.objectSteps())) : Optional.empty();
         this.results = new PlacedOperator[plan.steps().size()];
     }
 
@@ -44,7 +44,7 @@ final class StageCutter {
                 results[step.id()] = place(step);
             }
         }
-        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups, layouts);
+        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups, layouts.map(all -> new Modes(all, graph.operators())));
     }
 
     private PlacedOperator place(Step step) {
@@ -131,7 +131,7 @@ final class StageCutter {
 
     /** A step's input, in stages that wait for the step's lookups. */
     private PlacedOperator withLookups(Step step, Supplier<Codec<Object>> pairs) {
-        PlacedOperator input = input(step, 0);
+        PlacedOperator input = sizes.isAlone(step) ? inOneTask(step, pairs.get()) : input(step, 0);
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
             Codec<Object> codec = pairs.get(); // refuses records that cannot travel
@@ -145,10 +145,18 @@ final class StageCutter {
         return input;
     }
 
+    /** The codec is asked for at any size, so that records which cannot travel are refused at any size. */
+    private PlacedOperator inOneTask(Step step, Codec<Object> pairs) {
+        PlacedOperator input = input(step, 0);
+        boolean isOne =
+                input.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
+        return isOne ? input : graph.hold(step, input, pairs, 1);
+    }
+
     /** Records from one shuffle keep its partitions, which the program may have chosen. */
     private int heldPartitions(Step step, PlacedOperator input) {
         StageDraft first = input.stages().iterator().next();
-        return input.stages().size() == 1 && first.kind == Stage.Kind.REDUCE
+        return input.stages().size() == 1 && (first.kind == Stage.Kind.REDUCE || sizes.isAlone(step))
                 ? first.tasks
                 : sizes.steps().get(step.id()).partitions();
     }

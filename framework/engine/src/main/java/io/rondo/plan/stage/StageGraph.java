@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * the plan.
  *
  * @param lookups the shuffles that hold the records of lookups, by the steps that made them
- * @param layouts empty if tasks take single records only
+ * @param modes empty if tasks take single records only, see {@link JobSizes#batches}
  */
 public record StageGraph(
         JobPlan plan,
@@ -21,7 +21,7 @@ public record StageGraph(
         List<Stage> stages,
         List<Operator> operators,
         Map<Integer, Shuffle> lookups,
-        Optional<Layouts> layouts) {
+        Optional<Modes> modes) {
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
     public static StageGraph of(JobPlan plan, JobSizes sizes) {
         return new StageCutter(plan, sizes).cut();

@@ -80,10 +80,13 @@ public final class Pipeline implements AutoCloseable {
         Operation.Receive receive = head.operation() instanceof Operation.Receive one ? one : null;
         this.reducer =
                 receive == null ? null : receive.reducer().map(Supplier::get).orElse(null);
-        this.batches = graph.layouts()
-                .flatMap(layouts -> host.batchHost())
+        this.batches = graph.modes()
+                .flatMap(modes -> host.batchHost())
                 .map(batchHost -> new BatchPipeline(graph, stage, task, batchHost, new Singles()))
                 .orElse(null);
+        if (batches != null) {
+            batches.prepare(head);
+        }
         this.source = batches != null && receive == null ? batches.source(head) : Optional.empty();
         this.first = receive != null && receive.shuffle().inChunks()
                 ? batches.receiver(head)

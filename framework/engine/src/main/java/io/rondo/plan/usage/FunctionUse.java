@@ -129,15 +129,21 @@ record FunctionUse(BitSet read, boolean returned) {
     }
 
     /** The instruction by which a lambda's class calls its body, or the method that it refers to. */
-    private static MethodInsnNode callOf(SerializedLambda lambda) {
-        int opcode =
-                switch (lambda.getImplMethodKind()) {
-                    case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
-                    case MethodHandleInfo.REF_invokeVirtual -> Opcodes.INVOKEVIRTUAL;
-                    case MethodHandleInfo.REF_invokeInterface -> Opcodes.INVOKEINTERFACE;
-                    default -> Opcodes.INVOKESPECIAL;
-                };
+    static MethodInsnNode callOf(SerializedLambda lambda) {
         return new MethodInsnNode(
-                opcode, lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature());
+                opcodeOf(lambda.getImplMethodKind()),
+                lambda.getImplClass(),
+                lambda.getImplMethodName(),
+                lambda.getImplMethodSignature());
+    }
+
+    /** The instruction that a method handle of this kind stands for. */
+    static int opcodeOf(int kind) {
+        return switch (kind) {
+            case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
+            case MethodHandleInfo.REF_invokeVirtual -> Opcodes.INVOKEVIRTUAL;
+            case MethodHandleInfo.REF_invokeInterface -> Opcodes.INVOKEINTERFACE;
+            default -> Opcodes.INVOKESPECIAL;
+        };
     }
 }

@@ -40,7 +40,7 @@ class FewerTasksTest {
         List<FileSlice> slices = LongStream.range(0, splits)
                 .mapToObj(start -> new FileSlice("file:/in", "", start, 1, splits, List.of()))
                 .toList();
-        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan), new ReducerCount(0, 2))
+        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of()), new ReducerCount(0, 2))
                 .splits(List.of(slices.stream()
                         .map(slice -> new InputSplit(0, List.of(slice)))
                         .toList()))
@@ -73,8 +73,8 @@ class FewerTasksTest {
         Input<Long, Sale> sales = new Input<>(List.of("in"), UNREAD, Long.class, Sale.class);
         JobPlan plan = Plans.define((all, args) -> steps.apply(all.read(sales)).write(Text.table("out")), List.of());
         FileSlice file = new FileSlice("file:/in", "", 0, megabytes << 20, megabytes << 20, List.of());
-        JobSizes sizes = SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, 0);
-        List<Stage> stages = StageGraph.of(plan, new FewerTasks(plan, new Layouts(plan), reducers).partitions(sizes))
+        JobSizes sizes = SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
+        List<Stage> stages = StageGraph.of(plan, new FewerTasks(plan, new Layouts(plan, List.of()), reducers).partitions(sizes))
                 .stages();
         return stages.get(stages.size() - 1).tasks();
     }

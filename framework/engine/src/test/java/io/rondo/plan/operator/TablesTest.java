@@ -99,6 +99,17 @@ class TablesTest {
     }
 
     @Test
+    void fewLargeResultsWaitForTheNextStep() {
+        Layout layout = KEYS.get(0).withValues(Long.class);
+        List<Integer> waiting = new ArrayList<>();
+        BatchSink large = new NarrowSteps(host.cursor())
+                .map(n -> "x".repeat(1 << 20), layout.values(), Shape.of(String.class), batch -> waiting.add(batch.count()));
+        feed(rows(KEYS.get(0), 100, 100, 0), layout, large);
+        assertEquals(100, waiting.stream().mapToInt(count -> count).sum());
+        assertEquals(3, waiting.stream().mapToInt(count -> count).max().orElseThrow());
+    }
+
+    @Test
     void aFoldSpillsAndRepeatsItsOrder() throws Exception {
         for (Keys keys : KEYS) {
             List<Row> rows = rows(keys, 5000, keys.type == String.class ? 300 : 3000, 0.1);

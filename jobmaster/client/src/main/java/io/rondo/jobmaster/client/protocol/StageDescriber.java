@@ -7,6 +7,7 @@ import io.rondo.plan.graph.InputPlan;
 import io.rondo.plan.io.Passwords;
 import io.rondo.plan.stage.Operation;
 import io.rondo.plan.stage.Operator;
+import io.rondo.plan.stage.Reasons;
 import io.rondo.plan.stage.Shuffle;
 import io.rondo.plan.stage.Stage;
 import io.rondo.plan.stage.StageGraph;
@@ -29,6 +30,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     /** What all operators of one line do in a stage. */
     private static final class Work {
         final Set<String> names = new LinkedHashSet<>();
+        final Set<String> runs = new LinkedHashSet<>();
         String note = "";
     }
 
@@ -58,6 +60,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 }
             }
             work.names.addAll(places(operator.operation()));
+            new Reasons(graph).of(operator).ifPresent(work.runs::add);
             String note = note(operator.operation());
             if (work.note.isEmpty() || (work.note.equals(TO_SHUFFLE) && !note.isEmpty())) {
                 work.note = note;
@@ -110,7 +113,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 .map(name -> shortened(Passwords.hiddenIn(name)))
                 .toList();
         return new StepDescription(
-                call.verb(), names, work.names.size() - names.size(), work.note, shortened(call.file()), call.line());
+                call.verb(), names, work.names.size() - names.size(), work.note, shortened(call.file()), call.line(), shortened(String.join(", ", work.runs)));
     }
 
     private static String shortened(String name) {

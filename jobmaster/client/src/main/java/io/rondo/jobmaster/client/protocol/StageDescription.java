@@ -83,6 +83,6 @@ public record StageDescription(List<StepDescription> steps, int omitted, List<Fe
     public Stream<String> texts() {
         return steps.stream()
                 .flatMap(
-                        step -> Stream.concat(Stream.of(step.verb(), step.note(), step.file()), step.names().stream()));
+                        step -> Stream.concat(Stream.of(step.verb(), step.note(), step.file(), step.runs()), step.names().stream()));
     }
 }

@@ -15,19 +15,27 @@ import java.util.List;
  * @param note the stage's part in a step that spans stages, such as {@code to shuffle}; or empty
  * @param file such as {@code Sales.java}; empty if it is not known
  * @param line 0 if it is not known
+ * @param runs how, and why: such as {@code loop, hashed shuffle}; empty if there is no choice, or the client was older
  */
-public record StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line) {
+public record StepDescription(
+        String verb, List<String> names, int moreNames, String note, String file, int line, String runs) {
     private static final int SHORT_NAME = 24;
 
     public StepDescription {
         verb = requireNonNullElse(verb, "");
         note = requireNonNullElse(note, "");
         file = requireNonNullElse(file, "");
+        runs = requireNonNullElse(runs, "");
     }
 
     /** Such as {@code read data/orders.csv and 2 more}, or {@code join (broadcast)}. */
     public String text() {
         return withNames(names, moreNames) + (note.isEmpty() ? "" : " (" + note + ")");
+    }
+
+    /** The text, and how the step runs: {@code filter [loop]}. */
+    public String explained() {
+        return runs.isEmpty() ? text() : text() + " [" + runs + "]";
     }
 
     /** The verb with the end of its first name: {@code read orders.csv}. */

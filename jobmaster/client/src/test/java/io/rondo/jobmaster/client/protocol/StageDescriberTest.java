@@ -44,7 +44,8 @@ class StageDescriberTest {
                 1 << 20,
                 16,
                 false,
-                false);
+                false,
+                List.of());
         return new StageNumbers(StageGraph.of(plan, sizes)).specs();
     }
 
@@ -197,7 +198,7 @@ class StageDescriberTest {
 
     /** The steps that are kept and left out, if each stage has 100. */
     private static List<Integer> sizesOfLastStage(int stages, int argument) {
-        StepDescription step = new StepDescription("filter", List.of(), 0, "", "Sales.java", 20);
+        StepDescription step = new StepDescription("filter", List.of(), 0, "", "Sales.java", 20, "");
         Optional<StageDescription> description =
                 Optional.of(new StageDescription(Collections.nCopies(100, step), 0, List.of()));
         JobSubmission fitted = new JobSubmission(

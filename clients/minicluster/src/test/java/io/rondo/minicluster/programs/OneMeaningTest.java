@@ -1,0 +1,230 @@
+package io.rondo.minicluster.programs;
+
+import static io.rondo.api.Aggregates.count;
+import static io.rondo.api.Aggregates.sum;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.formats.Csv;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Programs that could tell a batch from a stream, or a task from the whole job, give what a Java stream gives. */
+class OneMeaningTest {
+    private static final int ROWS = 3000;
+    private static final long SUM_OF_IDS = ROWS * (ROWS + 1L) / 2;
+    private static final long VALID = ROWS - ROWS / 10;
+    private static final Long MISSING = -1000L;
+    private static final Matcher SCRATCH = Pattern.compile("t(\\d+)").matcher("");
+    private static final Predicate<Hit> IS_VALID = hit -> hit != Hit.INVALID;
+    private static final AtomicLong CALLS = new AtomicLong();
+
+    @TempDir
+    Path directory;
+
+    record Row(long id, String text) {}
+
+    record Hit(long id) {
+        static final Hit INVALID = new Hit(1);
+
+        static Hit of(Row row) {
+            return row.id % 10 == 0 ? INVALID : new Hit(row.id);
+        }
+
+        boolean isValid() {
+            return this != INVALID;
+        }
+    }
+
+    enum Last {
+        SEEN;
+
+        private final long[] id = new long[1];
+    }
+
+    static final class Remembering implements Mapper<Long, Row, Long, Row> {
+        @Override
+        public void map(Long key, Row row, Emitter<Long, Row> out) {
+            SCRATCH.reset(row.text).matches();
+            out.emit(key, row);
+        }
+    }
+
+    private static long matched(Matcher matcher) {
+        return Long.parseLong(matcher.group(1));
+    }
+
+    private static <V> Dataset<?, ?> counted(Dataset<?, V> values) {
+        return values.aggregate(count(value -> 1));
+    }
+
+    private static Dataset<?, ?> added(Dataset<?, Hit> hits) {
+        return hits.aggregate(sum(Hit::id));
+    }
+
+    enum Habit {
+        CONSTANT(VALID),
+        CONSTANT_IN_A_METHOD(VALID),
+        CONSTANT_IN_A_STATIC_PREDICATE(VALID),
+        CONSTANT_IN_A_CAPTURED_PREDICATE(VALID),
+        CONSTANT_IN_AN_AGGREGATE(VALID),
+        CONSTANT_AFTER_A_JOIN(VALID),
+        CONSTANT_BOX(VALID),
+        IDENTITY_SET(VALID),
+        CAPTURED_SCRATCH(SUM_OF_IDS),
+        STATIC_SCRATCH(SUM_OF_IDS),
+        SCRATCH_OF_A_MAPPER(SUM_OF_IDS),
+        SCRATCH_IN_AN_AGGREGATE(SUM_OF_IDS),
+        SCRATCH_IN_AN_ENUM(SUM_OF_IDS),
+        NUMBERING(SUM_OF_IDS),
+        RUNNING_TOTAL(SUM_OF_IDS),
+        FIRST_OF_EACH(7);
+
+        final long expected;
+
+        Habit(long expected) {
+            this.expected = expected;
+        }
+    }
+
+    public static final class Habits implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            steps(Habit.valueOf(args.get(2)), plan.read(Csv.rows(args.get(0), Row.class)))
+                    .write(Text.table(args.get(1)));
+        }
+
+        private static Dataset<?, ?> steps(Habit habit, Dataset<Long, Row> rows) {
+            Matcher scratch = Pattern.compile("t(\\d+)").matcher("");
+            Predicate<Hit> isValid = hit -> hit != Hit.INVALID;
+            Set<Hit> invalid = Collections.newSetFromMap(new IdentityHashMap<>());
+            invalid.add(Hit.INVALID);
+            AtomicLong next = new AtomicLong();
+            long[] total = {0};
+            Set<Long> seen = new HashSet<>();
+            return switch (habit) {
+                case CONSTANT -> counted(rows.map(Hit::of).filter(hit -> hit != Hit.INVALID));
+                case CONSTANT_IN_A_METHOD ->
+                    counted(rows.map(Hit::of).filter(hit -> hit.id > 0).filter(Hit::isValid));
+                case CONSTANT_IN_A_STATIC_PREDICATE ->
+                    counted(rows.map(Hit::of).filter(hit -> IS_VALID.test(hit)));
+                case CONSTANT_IN_A_CAPTURED_PREDICATE ->
+                    counted(rows.map(Hit::of).filter(isValid::test));
+                case CONSTANT_IN_AN_AGGREGATE ->
+                    rows.map(Hit::of).aggregate(count(hit -> hit == Hit.INVALID ? null : hit));
+                case CONSTANT_AFTER_A_JOIN ->
+                    counted(rows.join(rows, Row::id, Row::id, (row, same) -> Hit.of(row))
+                            .filter(Hit::isValid));
+                case CONSTANT_BOX ->
+                    counted(rows.map(row -> row.id % 10 == 0 ? MISSING : Long.valueOf(row.id))
+                            .filter(id -> (Object) id != MISSING));
+                case IDENTITY_SET -> counted(rows.map(Hit::of).filter(hit -> !invalid.contains(hit)));
+                case CAPTURED_SCRATCH ->
+                    added(rows.filter(row -> scratch.reset(row.text).matches())
+                            .map(row -> new Hit(matched(scratch))));
+                case STATIC_SCRATCH ->
+                    added(rows.filter(row -> SCRATCH.reset(row.text).matches())
+                            .filter(row -> row.id > 0)
+                            .map(row -> new Hit(matched(SCRATCH))));
+                case SCRATCH_OF_A_MAPPER ->
+                    added(rows.map(Remembering.class).map(row -> new Hit(matched(SCRATCH))));
+                case SCRATCH_IN_AN_AGGREGATE ->
+                    rows.filter(row -> scratch.reset(row.text).matches()).aggregate(sum(row -> matched(scratch)));
+                case SCRATCH_IN_AN_ENUM ->
+                    added(rows.filter(row -> (Last.SEEN.id[0] = row.id) > 0).map(row -> new Hit(Last.SEEN.id[0])));
+                case NUMBERING ->
+                    added(rows.map(row -> new Hit(next.incrementAndGet() == row.id ? row.id : 0)));
+                case RUNNING_TOTAL ->
+                    added(rows.map(row -> new Hit(total[0] += row.id)).top(1, Hit::id));
+                case FIRST_OF_EACH -> counted(rows.map(row -> row.id % 7).filter(seen::add));
+            };
+        }
+    }
+
+    @BeforeEach
+    void writeRows() throws IOException {
+        StringBuilder text = new StringBuilder("id,text\n");
+        LongStream.rangeClosed(1, ROWS).forEach(id -> text.append(id + ",t" + id + "\n"));
+        Files.writeString(directory.resolve("rows.csv"), text);
+    }
+
+    private List<String> run(Class<? extends Program> program, Object choice, String splitSize) throws Exception {
+        TestJob job = TestJob.of(program, directory.resolve("rows.csv"), directory.resolve("out"), choice)
+                .setting("rondo.split-size", splitSize)
+                .reducers(3);
+        return LocalJobRunner.run(job).text("main").lines().map(line -> line.substring(line.indexOf('\t') + 1)).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aHabitMeansWhatItMeansInAStream(Habit habit) throws Exception {
+        assertEquals(List.of("" + habit.expected), run(Habits.class, habit, "1m"), "in one task");
+        assertEquals(List.of("" + habit.expected), run(Habits.class, habit, "8k"), "in several");
+    }
+
+    public static final class Sorts implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Dataset<Long, Row> rows = plan.read(Csv.rows(args.get(0), Row.class));
+            Dataset<Long, Hit> sorted =
+                    switch (args.get(2)) {
+                        case "calls" ->
+                            rows.map(row -> {
+                                        CALLS.incrementAndGet();
+                                        return new Hit(row.id);
+                                    })
+                                    .sortedBy(Hit::id);
+                        case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
+                        default ->
+                            rows.map(Hit::of)
+                                    .filter(Hit::isValid)
+                                    .sortedBy(Hit::id)
+                                    .filter(Hit::isValid);
+                    };
+            sorted.map(Hit::id).write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void aStepThatLeavesATraceIsNotRunForASample() throws Exception {
+        CALLS.set(0);
+        assertEquals(
+                LongStream.rangeClosed(1, ROWS).mapToObj(Long::toString).toList(), run(Sorts.class, "calls", "8k"));
+        assertEquals(ROWS, CALLS.get());
+    }
+
+    @Test
+    void aConstantThatAShuffleHasCopiedCannotBeCompared() throws Exception {
+        String refusal = assertThrows(Exception.class, () -> run(Sorts.class, "compares", "1m"))
+                .getMessage();
+        assertTrue(
+                refusal.matches("(?s).*filter at OneMeaningTest.java:\\d+ compares .*Hit.INVALID.equals.*"), refusal);
+        assertEquals(VALID, run(Sorts.class, "drops it before", "1m").size());
+    }
+}

@@ -1,0 +1,47 @@
+package io.rondo.engine.local;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.plan.local.EncodedRecord;
+import io.rondo.plan.local.LocalShuffle;
+import io.rondo.plan.loop.Cursor;
+import io.rondo.plan.operator.BatchHost;
+import io.rondo.plan.stage.Shuffle;
+import io.rondo.plan.table.Crew;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** What a local run gives the operators of a task. It counts nothing, and each task loads its own tables. */
+record LocalBatches(Cursor cursor, Path scratch, Function<Shuffle, LocalShuffle<Object, Object>> shuffles)
+        implements BatchHost {
+    @Override
+    public void readAll(Shuffle shuffle, Visitor visitor) throws Exception {
+        for (int part = 0; part < shuffle.partitions(); part++) {
+            for (EncodedRecord record : shuffles.apply(shuffle).records(part)) {
+                visitor.accept(new ByteView(record.key()), new ByteView(record.value()));
+            }
+        }
+    }
+
+    @Override
+    public <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
+        return load.call(Crew.ALONE);
+    }
+
+    @Override
+    public void failed() {}
+
+    @Override
+    public void progress() {}
+
+    @Override
+    public void spilled(long bytes) {}
+
+    @Override
+    public void reserve(long bytes) {}
+
+    @Override
+    public void sent(Shuffle shuffle, long offered, long travelling) {}
+
+    @Override
+    public void received(long records, long groups) {}
+}

@@ -1,0 +1,74 @@
+package io.rondo.plan.usage;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.plan.codec.DataType;
+import io.rondo.plan.graph.Action;
+import io.rondo.plan.graph.Form;
+import io.rondo.plan.graph.JobPlan;
+import io.rondo.plan.graph.Step;
+import io.rondo.plan.graph.StepTypes;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Refuses a plan that compares a record with a constant by {@code ==} after a shuffle or a join, through which the
+ * constant itself may have come. What arrives there is a copy, so the comparison would silently be false.
+ */
+public final class CopiedConstants {
+    private CopiedConstants() {}
+
+    public static void refuse(JobPlan plan, PlanEffects effects) {
+        // For each step, the constants that may be among its records, and whether as copies.
+        Map<Integer, Map<Field, Boolean>> leaving = new HashMap<>();
+        for (int id : plan.needed().stream().toArray()) {
+            Step step = plan.steps().get(id);
+            Map<Field, Boolean> copied = new HashMap<>();
+            for (int input : step.inputs()) {
+                leaving.get(input)
+                        .forEach((constant, isCopy) -> copied.merge(
+                                constant, isCopy || step.action().movesRecords(), Boolean::logicalOr));
+            }
+            for (Field constant : effects.of(step).constantsCompared()) {
+                if (copied.getOrDefault(constant, false)) {
+                    throw refusal(step, constant);
+                }
+            }
+            effects.of(step).constantsPassed().forEach(constant -> copied.putIfAbsent(constant, false));
+            if (step.action() instanceof Action.Each each
+                    && (each.form() instanceof Form.Filter || each.form() instanceof Form.Start)) {
+                // A filter or an aggregate that looks for a constant does so to leave it out.
+                copied.keySet().removeAll(effects.of(step).constantsCompared());
+            }
+            copied.keySet().removeIf(constant -> !mayHold(step.types(), constant.getType()));
+            leaving.put(id, copied);
+        }
+    }
+
+    private static boolean mayHold(StepTypes types, Class<?> record) {
+        Class<?> keys = StepTypes.known(types.keys()).map(DataType::type).orElse(null);
+        return (keys != null && mayHold(keys, record, new HashSet<>()))
+                || mayHold(types.valueClass(), record, new HashSet<>());
+    }
+
+    private static boolean mayHold(Class<?> type, Class<?> record, Set<Class<?>> seen) {
+        if (type.isRecord() && seen.add(type)) {
+            for (RecordComponent component : type.getRecordComponents()) {
+                if (mayHold(component.getType(), record, seen)) {
+                    return true;
+                }
+            }
+        }
+        return type.isAssignableFrom(record);
+    }
+
+    private static IllegalPlan refusal(Step step, Field constant) {
+        String name = ReachableCode.nameOf(constant);
+        return new IllegalPlan(step.shown() + " compares a " + constant.getType().getName() + " with " + name
+                + " by == or !=, after a shuffle or join that has made copies of the records. Write " + name
+                + ".equals(…), or compare before that step.");
+    }
+}
