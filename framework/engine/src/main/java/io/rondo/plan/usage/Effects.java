@@ -59,12 +59,12 @@ public final class Effects {
         return seen;
     }
 
-    /** The static final records with which they compare something by {@code ==}. */
+    /** The constants of the program's classes with which they compare something by {@code ==}. */
     public Set<Field> constantsCompared() {
         return Collections.unmodifiableSet(constantsCompared);
     }
 
-    /** The static final records that they use otherwise, and may return. */
+    /** Those that they use otherwise, and may return. */
     public Set<Field> constantsPassed() {
         return Collections.unmodifiableSet(constantsPassed);
     }

@@ -213,7 +213,7 @@ final class ReachableCode {
         }
         Field field = field(named, access.name);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
-        if (isFinal && field.getType().isRecord()) {
+        if (isFinal && losesIdentity(field)) {
             effects.uses(field, inComparison);
         }
         if (access.getOpcode() == Opcodes.PUTSTATIC) {
@@ -223,6 +223,12 @@ final class ReachableCode {
             effects.shares("the static field " + nameOf(field));
             addWhatIsInitialised(field.getDeclaringClass());
         }
+    }
+
+    /** Enums and Scala's objects are the same after a shuffle. */
+    private static boolean losesIdentity(Field constant) {
+        Class<?> type = constant.getType();
+        return !type.isEnum() && !KnownClasses.isOfJdk(type) && !constant.getName().equals("MODULE$");
     }
 
     /** A static field is not read here, since that would initialise its class. It may hold what that would make. */

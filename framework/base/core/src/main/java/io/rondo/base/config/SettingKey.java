@@ -126,7 +126,7 @@ public enum SettingKey {
             "rondo.batch-threshold",
             "2m",
             SettingRule.SIZE,
-            "A job with so much input works on batches of columns, in loops that are made for it; 0 for all jobs."),
+            "A job without a cluster that has so much input gets fewer, longer tasks for its batches."),
     BROADCAST_LIMIT(
             "rondo.broadcast-limit",
             "128m",
