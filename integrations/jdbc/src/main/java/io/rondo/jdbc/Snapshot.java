@@ -127,7 +127,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
         }
     }
 
-    /** Tasks warn of a lost snapshot only in their logs, which nobody reads when the job succeeds. */
+    /** Says so if the snapshot was lost while the job ran. */
     @Override
     public void close() throws IOException {
         try (slot) {
