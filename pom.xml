@@ -38,6 +38,7 @@
     <module>dfs/hadoop</module>
     <module>jobmaster/client</module>
     <module>jobmaster/server</module>
+    <module>commit</module>
     <module>worker</module>
     <module>clients/java</module>
     <module>clients/web</module>
@@ -191,6 +192,11 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-jobmaster-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-commit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -30,7 +30,7 @@ class DocumentsTest {
     private static final Pattern CODE = Pattern.compile("(?m)^```[^`]*^```|^ {4}.*$|`(?:[^`\n]|\n(?!\n))+`");
 
     private static final Pattern PATH = Pattern.compile("(?<![\\w./@-])"
-            + "(?:bin|docs|\\.ci|framework|coordination|dfs|jobmaster|worker|clients|integrations|examples|distribution"
+            + "(?:bin|docs|\\.ci|framework|coordination|dfs|jobmaster|commit|worker|clients|integrations|examples|distribution"
             + "|system-tests)/[\\w./-]*\\w");
 
     /** A class name, optionally with a member. */

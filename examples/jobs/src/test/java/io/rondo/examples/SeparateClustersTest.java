@@ -3,13 +3,13 @@ package io.rondo.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.local.TestJob;
+import io.rondo.commit.output.ForeignOutput;
 import io.rondo.engine.storage.LocalStorage;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
-import io.rondo.worker.commit.ForeignOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

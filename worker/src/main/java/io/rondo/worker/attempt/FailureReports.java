@@ -35,7 +35,7 @@ final class FailureReports {
 
     /** The engine's packages below {@code io.rondo}. Frames of other packages are the user's. */
     private static final Set<String> ENGINE =
-            Set.of("engine", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
+            Set.of("engine", "commit", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
 
     /** The classes that run a task of Hadoop. */
     private static final Pattern HADOOP = Pattern.compile(

@@ -11,7 +11,7 @@ public final class MissingClass {
 
     /** A class that comes with Rondo, so that no library of the job can supply it. */
     private static final String OF_RONDO =
-            "io\\.rondo\\.(api|plan|engine|client|formats|base|coordination|dfs|jobmaster|worker)\\.[\\w.$]+";
+            "io\\.rondo\\.(api|plan|engine|client|formats|base|coordination|dfs|jobmaster|commit|worker)\\.[\\w.$]+";
 
     private static final Pattern NAMES_RONDO = Pattern.compile(OF_RONDO);
 

@@ -27,8 +27,8 @@ class PlantedBugsTest {
     private static final String CORE_TEST = CORE + "JobCoreTest#";
     private static final String SIMULATION = CORE + "JobCoreSimulationTest#noHistoryBreaksAnInvariant";
     private static final String SERVER = "jobmaster/server";
-    private static final String FOREIGN = "io.rondo.worker.commit.ForeignOutput";
-    private static final String FOREIGN_TEST = "io.rondo.worker.commit.ForeignOutputTest#";
+    private static final String FOREIGN = "io.rondo.commit.output.ForeignOutput";
+    private static final String FOREIGN_TEST = "io.rondo.commit.output.ForeignOutputTest#";
     private static final String CHUNKS = "io.rondo.dfs.node.chunks.";
     private static final String CHUNKS_TEST = "io.rondo.dfs.node.chunks.ChunkStoreTest#";
     private static final String NAMESPACE_LEADER_TEST = "io.rondo.dfs.namespace.core.NamespaceCoreTest#";
@@ -141,12 +141,12 @@ class PlantedBugsTest {
             bug("An assignment that is on its way counts as lost", SERVER, CORE + "PollHandler")
                     .where("attempt.sequence() < poll.sequence()", "attempt.sequence() <= poll.sequence()")
                     .caughtBy(SIMULATION),
-            bug("An output is published file by file", "worker", FOREIGN)
+            bug("An output is published file by file", "commit", FOREIGN)
                     .where(
                             "            storage.move(ready(), destination);\n",
                             "            storage.makeDirectories(destination);\n            for (Entry file : storage.list(ready())) {\n                storage.move(file.uri(), destination + file.uri().substring(file.uri().lastIndexOf('/')));\n            }\n            storage.deleteTree(ready());\n")
                     .caughtBy(FOREIGN_TEST + "aCrashAnywhereLeavesTheOutputWholeOrAbsent"),
-            bug("An output is published file by file, in whole jobs with a concurrent reader", "worker", FOREIGN)
+            bug("An output is published file by file, in whole jobs with a concurrent reader", "commit", FOREIGN)
                     .where(
                             "            storage.move(ready(), destination);\n",
                             "            storage.makeDirectories(destination);\n            for (Entry file : storage.list(ready())) {\n                storage.move(file.uri(), destination + file.uri().substring(file.uri().lastIndexOf('/')));\n            }\n            storage.deleteTree(ready());\n")
@@ -156,13 +156,13 @@ class PlantedBugsTest {
                             "for (HeldOutputs held : poll.held()) {",
                             "for (HeldOutputs held : List.<HeldOutputs>of()) {")
                     .caughtBy(CORE_TEST + "finishedTasksDoNotRunAgainAfterAChangeOfLeader"),
-            bug("The prepared output is not compared with the manifests", "worker", FOREIGN)
+            bug("The prepared output is not compared with the manifests", "commit", FOREIGN)
                     .where("        check(files, length);\n", "")
                     .caughtBy(FOREIGN_TEST + "aFileThatDiffersFromItsManifestFailsThePreparation"),
-            bug("The reservation of an output is forgotten", "worker", FOREIGN)
+            bug("The reservation of an output is forgotten", "commit", FOREIGN)
                     .where("        if (!isOurs(holder)) {", "        if (holder.isEmpty()) {")
                     .caughtBy(FOREIGN_TEST + "onlyOneOfTwoJobsGetsTheOutput"),
-            bug("A loser's cleaning takes the winner's reservation", "worker", FOREIGN)
+            bug("A loser's cleaning takes the winner's reservation", "commit", FOREIGN)
                     .where(
                             "        if (isOurs(holder())) {\n            storage.move(reserved",
                             "        if (holder().isPresent()) {\n            storage.move(reserved")

@@ -1,0 +1,48 @@
+package io.rondo.commit.output;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.OutputStorage;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One job's output directory outside Rondo's store. Each step can be repeated after a crash at any point. */
+public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput {
+    static DirectoryOutput of(Storage storage, OutputTarget target, Owner owner) {
+        if (storage instanceof BucketStorage bucket) {
+            return new BucketOutput(bucket, target, owner);
+        } else if (storage instanceof OutputStorage files) {
+            return new ForeignOutput(files, target, owner);
+        }
+        throw RondoException.user("unknown-scheme", "Nothing can be written to " + target.uri() + ".");
+    }
+
+    /** Refuses a destination that exists, unless it may be overwritten, or that another job has reserved. */
+    void reserve() throws IOException;
+
+    /**
+     * Makes sure that exactly these files can be published, and returns the receipt for that.
+     *
+     * @param chosen the files of the chosen attempts
+     * @param counters the job's
+     */
+    String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException;
+
+    /** @param receipt of the preparation that the decision has followed */
+    void publish(String receipt) throws IOException;
+
+    /** Removes all that the job has not published, and its reservation. */
+    void clean() throws IOException;
+
+    /** The job that has reserved the destination. */
+    Optional<Owner> holder() throws IOException;
+
+    /** How the URIs of the hidden directories beside the destination begin. */
+    String hiddenPrefix();
+}

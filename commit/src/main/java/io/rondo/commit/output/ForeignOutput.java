@@ -1,0 +1,689 @@
+package io.rondo.commit.output;
+
+import io.rondo.api.io.OutputFile;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.dfs.model.Kept;
+import io.rondo.engine.planner.ListedFiles;
+import io.rondo.engine.planner.ListedFiles.Listed;
+import io.rondo.engine.planner.PositionDirectory;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.SuccessFile;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.plan.storage.HiddenNames;
+import io.rondo.plan.storage.OutputStorage;
+import io.rondo.plan.storage.Storage.Entry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One job's output directory on a foreign store, and the steps of its commit. All hidden directories are siblings of
+ * the destination, so that publishing is one rename:
+ *
+ * <pre>
+ * .NAME.rondo-reserved/     exists while a job may write NAME; names that job
+ * .NAME.rondo-claim-ID/     renamed to reserved, and back before it is deleted, so that reserved always names its job
+ * .NAME.rondo-ID/attempts/  the attempts' private files
+ * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
+ * .NAME.rondo-old-ID/       the replaced output, with --overwrite, until the end
+ * .NAME.rondo-adding-ID/    for a job that adds to NAME: holds it as out/ while files are moved in, and replaced files
+ * .NAME.rondo-run-…/        the record and decision of a run without a cluster, beside its first output
+ * </pre>
+ *
+ * ID is the submission's, which its client made unique. A job's number is not enough: two clusters, or two embedded
+ * runs, may write to the same file system with the same numbers.
+ *
+ * <p>Like an output that is overwritten, one that is added to is renamed away first, so readers find it as it was, not at
+ * all, or complete. Nothing is copied or linked, and nothing that others have put into it can be missed.
+ *
+ * <p>Every step can be repeated after a crash at any point, since the state follows from the directories that are there:
+ *
+ * <pre>
+ * directories present            state                    next step
+ * none, or claim                 free                     reserve
+ * reserved, attempts             tasks write              prepare; after an abort, clean
+ * ready, without _SUCCESS        partly prepared          prepare; after an abort, clean
+ * ready, with _SUCCESS           prepared                 publish after COMMIT; else prepare again, or clean
+ * ready, old                     old output set aside     publish: rename ready to NAME
+ * ready, adding/out              being added to           publish: move the rest of ready in
+ * adding/out, no ready           added to                 publish: rename out to NAME
+ * attempts, no ready or out      published, if committed  clean; refuse if an earlier output has no successor
+ * old/out                        set aside too late       clean: rename out to NAME
+ * reserved or claim alone        nearly cleaned           clean
+ * </pre>
+ */
+public final class ForeignOutput implements DirectoryOutput {
+    /** The parent of a destination in the root directory: a scheme and perhaps a host. */
+    private static final Pattern ROOT = Pattern.compile("[a-z]+:(//[^/]*)?");
+
+    /** The names of a job's files, and of their checksums, as Rondo, Hadoop and Spark write them. */
+    private static final Pattern PART = Pattern.compile("\\.?part-([a-z]-)?[0-9]{5,}.*");
+
+    /** A name that stays within its directory, also when it is decoded as part of a URI. */
+    private static final Pattern FILE_NAME = Pattern.compile("(?i)(?!.*%2f)\\w[^/]*");
+
+    /** Lasting failures for which Java has no class of exception, in the words of the C library. */
+    private static final Set<String> LASTING =
+            Set.of("Not a directory", "Read-only file system", "Operation not permitted");
+
+    /** Holds replaced files, which their own directories no longer protect. */
+    private static final String BIN = "/replaced";
+
+    private static final String OWNER = "owner";
+    /** Bytes to read of a file to find its owner. */
+    private static final int START = 16 << 10;
+
+    private final OutputStorage storage;
+    private final String destination;
+    private final Owner owner;
+    private final boolean overwrite;
+    private final Kept kept;
+    private final String sibling;
+    private final String reserved;
+    private final String claim;
+    private final String hidden;
+    private final String old;
+    private final String adding;
+
+    /**
+     * The job that owns an output.
+     *
+     * @param submission unique among the jobs of all clusters
+     * @param job the job's id in its cluster, for messages
+     * @param run the URI at which a run without a cluster keeps its decision; else empty
+     */
+    public record Owner(String submission, String job, String run) {
+        /** A job whose cluster keeps its decision. */
+        public Owner(String submission, String job) {
+            this(submission, job, "");
+        }
+
+        static Owner parse(String text) {
+            int line = text.indexOf('\n');
+            String names = line < 0 ? text : text.substring(0, line);
+            String run = line < 0 ? "" : text.substring(line + 1);
+            int space = names.indexOf(' ');
+            return space < 0
+                    ? new Owner(names, "?", run)
+                    : new Owner(names.substring(0, space), names.substring(space + 1), run);
+        }
+
+        String text() {
+            return submission + " " + job + (run.isEmpty() ? "" : "\n" + run);
+        }
+    }
+
+    public ForeignOutput(OutputStorage storage, OutputTarget target, Owner owner) {
+        String uri = target.uri();
+        this.storage = storage;
+        this.destination = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
+        this.owner = owner;
+        this.overwrite = target.overwrite();
+        this.kept = target.kept();
+        this.sibling = HiddenNames.beside(destination);
+        this.reserved = sibling + HiddenNames.RESERVED;
+        this.claim = sibling + "claim-" + owner.submission();
+        this.hidden = sibling + owner.submission();
+        this.old = sibling + HiddenNames.OLD + owner.submission();
+        this.adding = sibling + HiddenNames.ADDING + owner.submission();
+    }
+
+    @Override
+    public String hiddenPrefix() {
+        return sibling;
+    }
+
+    /** The URI of an attempt's private file with this name. */
+    public String privateFile(AttemptId attempt, String name) {
+        return attempts() + "/" + attempt.name() + "-" + name;
+    }
+
+    private String attempts() {
+        return hidden + "/attempts";
+    }
+
+    /** The URI of the prepared output. */
+    public String ready() {
+        return hidden + "/ready";
+    }
+
+    /** Evidence: this job's name, read back from the reservation. */
+    @Override
+    public void reserve() throws IOException {
+        makeParent();
+        takeReservation();
+        FaultPoint.OUTPUT_RESERVED.reached();
+        Optional<Entry> present = storage.stat(destination);
+        if (kept.any() && present.filter(Entry::directory).isPresent()) {
+            try {
+                DirectoryMerge.requireMovable(storage, destination, reserved);
+            } catch (RondoException e) {
+                releaseReservation();
+                throw e;
+            }
+            storage.makeDirectories(attempts());
+            return;
+        }
+        if (present.isPresent() && !mayOverwrite(present.get())) {
+            releaseReservation();
+            throw RondoException.user(
+                    "output-exists",
+                    "The output " + destination
+                            + " exists already and nothing in it was touched. "
+                            + (storage.scheme().equals("hdfs") && present.get().directory()
+                                    ? "Choose another or remove it: nothing is overwritten on HDFS."
+                                    : present.get().directory()
+                                            ? "Choose another, remove it, or give --overwrite."
+                                            : "It is a file: choose another, or remove it."));
+        }
+        if (present.isPresent() && !looksLikeOutput()) {
+            releaseReservation();
+            throw notWrittenByJob(destination);
+        }
+        storage.makeDirectories(attempts());
+    }
+
+    static RondoException notWrittenByJob(String destination) {
+        return RondoException.user(
+                "output-exists",
+                "The directory " + destination + " holds files that no job wrote: it has no _SUCCESS, and not"
+                        + " only names like part-r-00000. So --overwrite does not replace it. Choose another"
+                        + " output, or remove it yourself.");
+    }
+
+    private boolean mayOverwrite(Entry present) {
+        return overwrite && present.directory() && !storage.scheme().equals("hdfs");
+    }
+
+    public void makeParent() throws IOException {
+        String parent = destination.substring(0, destination.lastIndexOf('/'));
+        if (!ROOT.matcher(parent).matches()) {
+            makeBeside(parent);
+        }
+    }
+
+    /** Makes a directory above or beside the destination, and refuses a place where no retry could make one. */
+    public void makeBeside(String directory) throws IOException {
+        try {
+            storage.makeDirectories(directory);
+        } catch (FileSystemException e) {
+            if (e instanceof NoSuchFileException
+                    || e instanceof FileAlreadyExistsException
+                    || LASTING.contains(String.valueOf(e.getReason()))) {
+                throw new RondoException(
+                        ErrorKind.USER,
+                        "output-unusable",
+                        "The output " + destination + " cannot be written, since no directory can be made there"
+                                + (e.getReason() == null ? "" : " (" + e.getReason() + ")")
+                                + ". Choose another output.",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Whether a job wrote the directory: it has {@code _SUCCESS}, or nothing but files named as jobs name them.
+     * Overwriting is final, and a mistyped path must not delete a home directory.
+     */
+    private boolean looksLikeOutput() throws IOException {
+        return looksLikeOutput(storage.list(destination).stream()
+                .map(entry -> entry.uri().substring(entry.uri().lastIndexOf('/') + 1))
+                .toList());
+    }
+
+    /** @param names of a directory's children */
+    static boolean looksLikeOutput(List<String> names) {
+        return names.contains(SuccessFile.NAME)
+                || names.stream().allMatch(name -> PART.matcher(name).matches());
+    }
+
+    /**
+     * Whether the files in a directory of an output without {@code _SUCCESS} may be replaced.
+     *
+     * @param path of the directory within the output
+     */
+    static boolean looksLikePartition(String path, List<String> files) {
+        return path.contains("=") || looksLikeOutput(files);
+    }
+
+    private void takeReservation() throws IOException {
+        if (storage.stat(reserved).isEmpty()) {
+            storage.deleteTree(claim); // may be incomplete after a crash
+            makeBeside(claim);
+            write(claim + "/" + OWNER, owner.text().getBytes(StandardCharsets.UTF_8));
+            try {
+                storage.move(claim, reserved);
+            } catch (FileSystemException e) {
+                if (storage.stat(reserved).isEmpty()) {
+                    throw e;
+                }
+                storage.deleteTree(claim); // another job was faster; its name is in the reservation
+            }
+        }
+        Optional<Owner> holder = holder();
+        if (!isOurs(holder)) {
+            RondoException refusal = reservedBy(holder, destination, reserved);
+            String warning = holder.filter(other -> other.run().isEmpty())
+                    .map(this::warningBeforeRemoval)
+                    .orElse("");
+            throw RondoException.user(refusal.code(), refusal.getMessage() + warning);
+        }
+    }
+
+    /** A sentence to follow any advice to remove a job's hidden directories. Empty unless the output lies in one. */
+    public String warningBeforeRemoval(Owner job) {
+        String aside = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
+        try {
+            if (storage.stat(aside).isEmpty()) {
+                aside = sibling + HiddenNames.OLD + job.submission();
+                if (storage.stat(aside).isEmpty() || storage.stat(destination).isPresent()) {
+                    return "";
+                }
+            }
+        } catch (IOException e) {
+            return ""; // who cannot look there cannot remove it
+        }
+        return " Before you remove anything, move " + PositionDirectory.readable(aside) + " back to "
+                + PositionDirectory.readable(destination) + ": it holds the files of all earlier jobs.";
+    }
+
+    static RondoException reservedBy(Optional<Owner> holder, String destination, String reserved) {
+        return RondoException.user(
+                "output-reserved",
+                "The output " + destination + " is being written by "
+                        + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
+                                .orElse("another job")
+                        + ". " + advice(holder, reserved));
+    }
+
+    private static String advice(Optional<Owner> holder, String reserved) {
+        return holder.isEmpty() || holder.get().run().isEmpty()
+                ? "If no such job runs any more, remove " + reserved + "."
+                : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
+                        + " cleans up after it, on HDFS or from another machine after two minutes.";
+    }
+
+    private boolean isOurs(Optional<Owner> holder) {
+        return holder.isPresent() && holder.get().submission().equals(owner.submission());
+    }
+
+    @Override
+    public Optional<Owner> holder() throws IOException {
+        Optional<Entry> entry = storage.stat(reserved + "/" + OWNER);
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = readStart(entry.get());
+        return text.isEmpty() ? Optional.empty() : Optional.of(Owner.parse(text));
+    }
+
+    /** The first bytes of a small file. */
+    private String readStart(Entry entry) throws IOException {
+        return new String(storage.readStart(entry, START), StandardCharsets.UTF_8);
+    }
+
+    private void write(String uri, byte[] bytes) throws IOException {
+        try (OutputFile file = storage.create(uri)) {
+            file.write(bytes, 0, bytes.length);
+        }
+    }
+
+    /**
+     * Moves exactly these files into one directory, and adds _SUCCESS. Needs no receipt. Evidence: the number of files
+     * there, and the length of each.
+     */
+    @Override
+    public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
+        if (published()
+                || kept.any() && storage.stat(adding + HiddenNames.SET_ASIDE).isPresent()) {
+            return "";
+        }
+        storage.makeDirectories(ready());
+        Map<String, PrivateFile> files = new TreeMap<>();
+        chosen.forEach(file -> files.put(file.name(), file));
+        List<SuccessFile.Part> parts = new ArrayList<>();
+        for (PrivateFile file : files.values()) {
+            gather(file);
+            parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc()));
+        }
+        syncSubdirectories(files.keySet());
+        String success = ready() + "/" + SuccessFile.NAME;
+        storage.deleteTree(success); // may be incomplete after a crash
+        long length;
+        try (OutputFile file = storage.create(success)) {
+            length = SuccessFile.write(owner.job(), owner.submission(), parts, counters, file::write);
+        }
+        check(files, length);
+        if (kept.any()) {
+            storage.makeDirectories(adding + BIN);
+            storage.makePrivate(adding + BIN);
+            requireCanAdd();
+        }
+        FaultPoint.OUTPUT_READY.reached();
+        return "";
+    }
+
+    /** Returns false if there is nothing to add to. */
+    private boolean requireCanAdd() throws IOException {
+        Optional<Entry> present = storage.stat(destination);
+        if (present.isPresent() && !present.get().directory()) {
+            throw RondoException.user("output-unusable", "The output " + destination + " is a file. Move it away.");
+        } else if (present.isPresent()) {
+            merge(destination).requirePossible();
+        }
+        return present.isPresent();
+    }
+
+    private DirectoryMerge merge(String into) throws IOException {
+        return new DirectoryMerge(storage, kept, owner.submission(), ready(), into);
+    }
+
+    private void gather(PrivateFile file) throws IOException {
+        String prefix = attempts() + "/";
+        if (!file.uri().startsWith(prefix)
+                || !FILE_NAME.matcher(file.uri().substring(prefix.length())).matches()
+                || !staysInside(file.name())) {
+            throw damaged("cannot take " + file.uri() + " as " + file.name()); // the job's code could name any file
+        }
+        String target = storage.resolve(ready(), file.name());
+        Optional<Entry> there = storage.stat(target);
+        if (there.isPresent() && storage.stat(file.uri()).isPresent()) {
+            storage.deleteTree(target); // from an attempt that an earlier run of this step had chosen
+            there = Optional.empty();
+        }
+        if (there.isEmpty() && file.name().contains("/")) {
+            storage.moveUnsynced(file.uri(), target);
+        } else if (there.isEmpty()) {
+            storage.move(file.uri(), target);
+        }
+        FaultPoint.OUTPUT_GATHERED.reached();
+    }
+
+    /** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
+    private void syncSubdirectories(Set<String> files) throws IOException {
+        Set<String> directories = new TreeSet<>();
+        for (String file : files) {
+            for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
+                directories.add(file.substring(0, slash));
+            }
+        }
+        if (directories.isEmpty()) {
+            return;
+        }
+        try (DiskWaits syncs = new DiskWaits()) {
+            for (String directory : directories) {
+                syncs.start(() -> storage.syncDirectory(storage.resolve(ready(), directory)));
+            }
+            syncs.await();
+        }
+        storage.syncDirectory(ready());
+        storage.syncDirectory(attempts());
+    }
+
+    static boolean staysInside(String path) {
+        return Stream.of(path.split("/", -1)).noneMatch(name -> name.isEmpty() || name.startsWith("."));
+    }
+
+    private void check(Map<String, PrivateFile> files, long successLength) throws IOException {
+        long present = countFiles(ready());
+        if (present != files.size() + 1L) {
+            throw damaged("has " + present + " files in place of " + (files.size() + 1));
+        }
+        checkLength(SuccessFile.NAME, successLength);
+        for (PrivateFile file : files.values()) {
+            checkLength(file.name(), file.length());
+        }
+    }
+
+    private long countFiles(String directory) throws IOException {
+        long count = 0;
+        for (Entry entry : storage.list(directory)) {
+            count += entry.directory() ? countFiles(entry.uri()) : 1;
+        }
+        return count;
+    }
+
+    private void checkLength(String path, long length) throws IOException {
+        long found = storage.stat(storage.resolve(ready(), path))
+                .orElseThrow(() -> damaged("lacks the file " + path))
+                .length();
+        if (found != length) {
+            throw damaged("has a file " + path + " of " + found + " bytes in place of " + length);
+        }
+    }
+
+    private RondoException damaged(String how) {
+        return new RondoException(
+                ErrorKind.INTERNAL, "output-damaged", "The prepared output " + ready() + " " + how + ".");
+    }
+
+    private boolean published() throws IOException {
+        return storage.stat(ready()).isEmpty() && containsOurs();
+    }
+
+    /** Whether this job published the destination, according to its _SUCCESS. */
+    private boolean containsOurs() throws IOException {
+        Optional<Entry> entry = storage.stat(destination + "/" + SuccessFile.NAME);
+        return entry.isPresent() && SuccessFile.isOf(owner.submission(), readStart(entry.get()));
+    }
+
+    @Override
+    public void publish(String receipt) throws IOException {
+        publish();
+    }
+
+    /**
+     * Publishes the output with one rename. The prepared directory is there until then, so if it is gone, an earlier
+     * run has renamed it, and the output may have been moved or deleted since.
+     *
+     * <p>Evidence: before the old output is touched, the prepared one has all that its _SUCCESS lists; afterwards, that
+     * _SUCCESS is read back from the destination. The old files are only set aside, and deleted by {@link #clean}.
+     */
+    public void publish() throws IOException {
+        if (kept.any() && add()) {
+            return;
+        }
+        if (storage.stat(ready()).isEmpty()) {
+            requirePublished();
+            return;
+        }
+        requireWhole();
+        Optional<Entry> present = overwrite ? storage.stat(destination) : Optional.empty();
+        if (present.isPresent() && storage.stat(old).isEmpty()) {
+            if (!mayOverwrite(present.get())
+                    || !looksLikeOutput()) { // it has appeared or changed since the reservation
+                throw inTheWay(null);
+            }
+            storage.move(destination, old);
+        }
+        FaultPoint.OUTPUT_PUBLISHING.reached();
+        try {
+            storage.move(ready(), destination);
+        } catch (FileAlreadyExistsException e) {
+            throw inTheWay(e);
+        }
+        requireInPlace();
+        FaultPoint.OUTPUT_PUBLISHED.reached();
+    }
+
+    /**
+     * The prepared directory is gone: renamed by an earlier call, or deleted by somebody. Without this job's _SUCCESS at
+     * the destination, it counts as renamed and since moved away only if no earlier output is at stake.
+     */
+    private void requirePublished() throws IOException {
+        if (containsOurs()) {
+            return;
+        }
+        if (!kept.any() && storage.stat(old).isPresent()) {
+            throw damaged("is gone, and is not at the destination. If it has been moved from there, remove "
+                    + PositionDirectory.readable(old) + ", which holds the earlier output; otherwise move that back");
+        }
+        boolean ofAnotherJob = (overwrite || kept.any())
+                && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
+        if (storage.stat(attempts()).isEmpty()) {
+            throw new NoSuchFileException(ready()); // a late run must not move what is at the destination now
+        } else if (ofAnotherJob && !containsOurs()) { // a late call may have set it aside for a moment
+            throw damaged("is gone, and the destination holds the output of another job");
+        }
+    }
+
+    /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */
+    private void requireWhole() throws IOException {
+        Entry success = prepared(SuccessFile.NAME).orElseThrow(() -> damaged("has lost its " + SuccessFile.NAME));
+        if (!SuccessFile.isOf(owner.submission(), readStart(success))) {
+            throw damaged("has lost its " + SuccessFile.NAME);
+        }
+        Map<String, Listed> listed = ListedFiles.withChecksums(storage.readStart(success, Integer.MAX_VALUE))
+                .orElseThrow(() -> damaged("has a " + SuccessFile.NAME + " that cannot be read"));
+        for (Map.Entry<String, Listed> file : listed.entrySet()) {
+            if (!prepared(file.getKey())
+                    .map(Entry::length)
+                    .equals(Optional.of(file.getValue().length()))) {
+                throw damaged("has lost all or part of " + file.getKey());
+            }
+        }
+    }
+
+    /** Looks where the file is moved from before where it is moved to, since a late call may be moving it. */
+    private Optional<Entry> prepared(String path) throws IOException {
+        Optional<Entry> file = storage.stat(storage.resolve(ready(), path));
+        if (file.isEmpty() && kept.any()) {
+            file = storage.stat(storage.resolve(adding + HiddenNames.SET_ASIDE, path));
+        }
+        if (file.isEmpty() && published()) {
+            throw new NoSuchFileException(ready()); // another call has just published it
+        }
+        return file;
+    }
+
+    private void requireInPlace() throws IOException {
+        if (!containsOurs()) {
+            throw new IOException("the job's " + SuccessFile.NAME + " is not in " + destination + " after its rename");
+        }
+    }
+
+    /**
+     * Returns false if this was done before, or if there is no directory to add to. Evidence: no prepared file is left
+     * over, and the destination is there again.
+     */
+    private boolean add() throws IOException {
+        String opened = adding + HiddenNames.SET_ASIDE;
+        try {
+            if (storage.stat(opened).isEmpty()) {
+                if (storage.stat(ready()).isEmpty() || !requireCanAdd()) {
+                    return false;
+                }
+                requireWhole();
+                storage.move(destination, opened);
+            } else {
+                requireWhole();
+            }
+            FaultPoint.OUTPUT_PUBLISHING.reached();
+            if (storage.stat(ready()).isPresent()) {
+                // An earlier release has prepared no bin.
+                merge(opened).run(storage.stat(adding + BIN).isPresent() ? adding + BIN : adding);
+                if (countFiles(ready()) > 0) {
+                    throw new IOException("files are left in " + ready() + " after their renames");
+                }
+                storage.move(ready(), adding + "/" + UUID.randomUUID());
+            }
+        } catch (RondoException e) {
+            throw e.kind() == ErrorKind.USER ? obstructed(e.getMessage(), e) : e;
+        }
+        putBack(opened);
+        FaultPoint.OUTPUT_PUBLISHED.reached();
+        return true;
+    }
+
+    private void putBack(String opened) throws IOException {
+        if (storage.stat(opened).isPresent()) {
+            storage.deleteIfEmpty(destination); // as after mkdir -p in the script that repeats a dead run
+        }
+        try {
+            storage.move(opened, destination);
+        } catch (FileAlreadyExistsException e) {
+            throw obstructed(
+                    "All its files, old and new, lie in " + opened + ", but something has taken its place at "
+                            + destination + ". Move that away.",
+                    e);
+        }
+        if (storage.stat(destination).isEmpty()) {
+            throw new IOException(destination + " is not there after its rename from " + opened);
+        }
+    }
+
+    private RondoException obstructed(String how, Exception cause) {
+        return new RondoException(
+                ErrorKind.RETRYABLE,
+                "destination-in-the-way",
+                "the job is committed, but its output cannot be published yet. " + how
+                        + " Publication then goes on by itself.",
+                cause);
+    }
+
+    private RondoException inTheWay(IOException cause) {
+        return new RondoException(
+                ErrorKind.RETRYABLE,
+                "destination-in-the-way",
+                "the job is committed, and its output lies ready in " + ready()
+                        + ", but something is in its place at " + destination
+                        + ". Move that away; publication then goes on by itself.",
+                cause);
+    }
+
+    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
+    @Override
+    public void clean() throws IOException {
+        if (kept.any()) {
+            endAdding();
+        }
+        storage.deleteTree(hidden);
+        storage.deleteTree(old);
+        FaultPoint.OUTPUT_CLEANING.reached();
+        releaseReservation();
+        FaultPoint.OUTPUT_CLEANED.reached();
+    }
+
+    /**
+     * A late publication may set the destination aside again at any time. So the place for that is renamed, which makes
+     * it fail from then on, and only then searched.
+     */
+    private void endAdding() throws IOException {
+        removeOld();
+        if (storage.stat(adding).isPresent()) {
+            storage.move(adding, old);
+            removeOld();
+        }
+    }
+
+    private void removeOld() throws IOException {
+        if (storage.stat(old + HiddenNames.SET_ASIDE).isPresent()) {
+            putBack(old + HiddenNames.SET_ASIDE);
+        }
+        storage.deleteTree(old);
+    }
+
+    private void releaseReservation() throws IOException {
+        storage.deleteTree(claim);
+        if (isOurs(holder())) {
+            storage.move(reserved, claim);
+            storage.deleteTree(claim);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.rondo.commit.output;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.security.TaskUserMark;
+import io.rondo.dfs.client.FileStore;
+import io.rondo.dfs.storage.Storages;
+import io.rondo.jobmaster.client.JobMasterClient;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Runs the steps that the master has chosen for foreign outputs, and passes on those of sinks, which are user code. */
+public final class OutputActionRunner {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final JobMasterClient master;
+    private final FileStore store;
+    private final Function<String, Storages> storagesByUser;
+
+    private final boolean isolating;
+    private final StepSupervisor supervisor;
+
+    /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
+    public OutputActionRunner(
+            JobMasterClient master,
+            FileStore store,
+            Function<String, Storages> storagesByUser,
+            boolean isolating,
+            StepSupervisor supervisor) {
+        this.supervisor = supervisor;
+        this.isolating = isolating;
+        this.master = master;
+        this.store = store;
+        this.storagesByUser = storagesByUser;
+    }
+
+    /**
+     * Runs one step and returns its outcome as a report; never throws.
+     *
+     * @param sinks runs a step of a sink where the job's tasks run
+     */
+    public Report run(RunOutput work, JobSubmission submission, Function<RunOutput, Report> sinks) {
+        OutputTarget target = submission.outputs().get(work.output());
+        StepSupervisor.Steps steps = new StepSupervisor.Steps() {
+            @Override
+            public Report take(RunOutput step) {
+                return target.isSink()
+                        ? sinks.apply(step)
+                        : reported(step, target, () -> ofDirectory(step, target, submission));
+            }
+
+            @Override
+            public Map<String, Long> counters() {
+                return ChosenManifests.counters(master, work.attempt().job());
+            }
+        };
+        return reported(work, target, () -> supervisor.supervise(work, submission, steps));
+    }
+
+    private interface Step {
+        Report take() throws IOException;
+    }
+
+    private Report ofDirectory(RunOutput work, OutputTarget target, JobSubmission submission) throws IOException {
+        Storages storages = storagesByUser.apply(submission.user());
+        if (isolating && storages.of(target.uri()).scheme().equals("file")) {
+            return work.action() == OutputAction.CLEAN
+                    ? new Report.OutputDone(work.attempt(), "")
+                    : failed(work, target, ErrorKind.USER, "output-unusable", TaskUserMark.NO_LOCAL_OUTPUTS);
+        }
+        Storage storage = storages.of(target.uri());
+        DirectoryOutput output = DirectoryOutput.of(
+                storage,
+                target,
+                new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
+        String receipt = "";
+        switch (work.action()) {
+            case RESERVE -> reserve(output, storage, target);
+            case PREPARE -> receipt = prepare(output, work);
+            case PUBLISH -> output.publish(work.committed().orElse(""));
+            case CLEAN -> output.clean();
+        }
+        return new Report.OutputDone(work.attempt(), receipt);
+    }
+
+    /** In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. */
+    private void reserve(DirectoryOutput output, Storage storage, OutputTarget target) throws IOException {
+        Set<ForeignOutput.Owner> cleaned = new HashSet<>();
+        while (true) {
+            try {
+                output.reserve();
+                return;
+            } catch (RondoException e) {
+                Optional<ForeignOutput.Owner> ended =
+                        output instanceof BucketOutput && e.code().equals("output-reserved")
+                                ? output.holder().filter(this::hasEnded)
+                                : Optional.empty();
+                if (ended.isEmpty() || !cleaned.add(ended.get())) {
+                    throw e;
+                }
+                DirectoryOutput.of(storage, target, ended.get()).clean();
+            }
+        }
+    }
+
+    /** False in case of doubt, and for the job of another cluster. */
+    private boolean hasEnded(ForeignOutput.Owner holder) {
+        try {
+            return master.call(
+                            WorkerProtocol.HAS_ENDED,
+                            new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
+                            TIMEOUT)
+                    .ended();
+        } catch (RondoException e) {
+            return false;
+        }
+    }
+
+    private static Report reported(RunOutput work, OutputTarget target, Step step) {
+        try {
+            return step.take();
+        } catch (RondoException e) {
+            return failed(work, target, e.kind(), e.code(), e.getMessage());
+        } catch (AccessDeniedException e) {
+            return failed(
+                    work,
+                    target,
+                    ErrorKind.USER,
+                    "output-unusable",
+                    "The output " + target.uri() + " may not be written: " + e.getMessage()
+                            + " is closed to this user.");
+        } catch (IOException | UncheckedIOException e) {
+            return failed(work, target, ErrorKind.RETRYABLE, "io-failed", e.toString());
+        } catch (RuntimeException | Error e) {
+            // Without a report the job would wait forever.
+            return failed(work, target, ErrorKind.INTERNAL, "internal", e.toString());
+        }
+    }
+
+    private static Report failed(RunOutput work, OutputTarget target, ErrorKind kind, String code, String message) {
+        return new Report.Failed(work.attempt(), kind, code, message, "output " + target.uri(), "");
+    }
+
+    private String prepare(DirectoryOutput output, RunOutput work) throws IOException {
+        List<PrivateFile> files = new ArrayList<>();
+        Map<String, Long> counters = ChosenManifests.read(
+                master, store, work.attempt().job(), manifest -> files.addAll(manifest.files(work.output())));
+        return output.prepare(files, counters);
+    }
+}

@@ -1,0 +1,53 @@
+package io.rondo.commit.run;
+
+import io.rondo.commit.output.ForeignOutput;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What others must know to finish or undo a run. It is written before anything is reserved.
+ *
+ * @param place the URI at which the run has made its place
+ * @param job the job's id in its engine
+ * @param work as {@link WorkDigest} gives it
+ * @param sinks each group of sinks that share a committer, by its first output
+ * @param program makes the committers; null without sinks
+ * @param argumentsWithheld whether the program's arguments are left out, since they may hold a secret
+ */
+public record RunRecord(
+        String place,
+        String job,
+        String submission,
+        String name,
+        String work,
+        List<OutputTarget> outputs,
+        Map<Integer, SinkGroup> sinks,
+        ProgramCode program,
+        boolean argumentsWithheld) {
+    /** @param identity a digest of {@link io.rondo.plan.io.Participant#identity} */
+    public record SinkGroup(String name, String identity) {}
+
+    ForeignOutput.Owner owner() {
+        return new ForeignOutput.Owner(submission, job, place);
+    }
+
+    /** As {@link io.rondo.api.io.Attempt#job}. */
+    String uniqueName() {
+        return job + "-" + submission;
+    }
+
+    /**
+     * Whether the run writes one directory and nothing else. That lies beside the record, so if its prepared files are
+     * gone it was published, and the commonest job can do without a durable note of that, unless it is in a bucket.
+     */
+    boolean writesOneDirectory() {
+        return outputs.size() == 1 && isDirectory(outputs.get(0));
+    }
+
+    /** The store of an embedded engine ends with its process, so outputs there need no recovery. */
+    static boolean isDirectory(OutputTarget output) {
+        return !output.isSink() && !output.inStore();
+    }
+}

@@ -1,0 +1,142 @@
+package io.rondo.commit.run;
+
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
+import io.rondo.base.disk.ScratchDirectories;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.time.Clock;
+import io.rondo.commit.output.DirectoryOutput;
+import io.rondo.commit.output.ForeignOutput;
+import io.rondo.engine.planner.PathResolution;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.plan.storage.BucketLayout;
+import io.rondo.plan.storage.BucketStorage;
+import io.rondo.plan.storage.JobStorages;
+import io.rondo.plan.storage.OutputStorage;
+import io.rondo.plan.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Makes and finds the places of runs: beside a run's first output in a bucket, which other machines reach too; else
+ * beside its first directory; and if it writes only to sinks, in {@code rondo.run-directory}.
+ */
+public final class RunSites {
+    private static final ForeignOutput.Owner NOBODY = new ForeignOutput.Owner("", "");
+
+    private final Function<String, Storage> storages;
+    private final Settings settings;
+    private final Clock clock;
+
+    /** @param storages finds the storage of a URI */
+    public RunSites(Function<String, Storage> storages, Settings settings, Clock clock) {
+        this.storages = storages;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** The URI of the directory for runs that write only to sinks. A container may have no home to write to. */
+    public String runDirectory() {
+        if (settings.has(SettingKey.RUN_DIRECTORY)) {
+            return new PathResolution(true).uri(settings.text(SettingKey.RUN_DIRECTORY));
+        }
+        Path own = UserHome.directory();
+        boolean writable = Files.isWritable(Files.exists(own) ? own : own.getParent());
+        return new PathResolution(true).uri((writable ? own.resolve("runs") : ScratchDirectories.root()).toString());
+    }
+
+    /** Whether the directory of runs is that of all users' temporary files. */
+    boolean sharesRunDirectory() {
+        return runDirectory()
+                .equals(new PathResolution(true).uri(ScratchDirectories.root().toString()));
+    }
+
+    /** Makes a place and holds it. */
+    RunPlace make(List<OutputTarget> outputs) throws IOException {
+        String beside = outputs.stream()
+                .filter(RunRecord::isDirectory)
+                .map(OutputTarget::uri)
+                .sorted(Comparator.comparing(uri -> !isInBucket(uri)))
+                .findFirst()
+                .orElseGet(() -> runDirectory() + "/sinks");
+        if (storages.apply(beside) instanceof BucketStorage bucket) {
+            return BucketPlace.makeBeside(output(beside), bucket, clock);
+        }
+        OutputStorage storage = storage(beside);
+        return DirectoryPlace.makeBeside(
+                new ForeignOutput(storage, new OutputTarget("", beside, false), NOBODY), storage, clock);
+    }
+
+    /** For the committers of sinks. */
+    JobStorages.Use useStorages() {
+        return JobStorages.use(storages);
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    boolean isInBucket(String uri) {
+        return storages.apply(uri) instanceof BucketStorage;
+    }
+
+    /** The places in a directory, whether their runs are dead or alive. */
+    List<RunPlace> in(String directory) throws IOException {
+        return storages.apply(directory) instanceof BucketStorage bucket
+                ? BucketPlace.in(bucket, directory, clock)
+                : DirectoryPlace.in(storage(directory), directory, clock);
+    }
+
+    /** The place that a reservation names; empty for that of a cluster's job or of an earlier release. */
+    Optional<RunPlace> namedBy(ForeignOutput.Owner holder) {
+        return at(holder.run());
+    }
+
+    /** Empty unless the URI ends in the name of a place. */
+    Optional<RunPlace> at(String uri) {
+        if (!RunPlace.isName(uri.substring(uri.lastIndexOf('/') + 1))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                storages.apply(uri) instanceof BucketStorage bucket
+                        ? new BucketPlace(bucket, uri, clock)
+                        : new DirectoryPlace(storage(uri), uri, clock));
+    }
+
+    /** Whether all directories among the outputs are known to be there. */
+    boolean allExist(List<OutputTarget> outputs) {
+        try {
+            for (OutputTarget output : outputs) {
+                if (RunRecord.isDirectory(output)
+                        && !BucketLayout.isTaken(storages.apply(output.uri()), output.uri())) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false; // the job's reservation will report it
+        }
+    }
+
+    /** An output as somebody sees it who has not reserved it. */
+    DirectoryOutput output(String uri) {
+        return output(new OutputTarget("", uri, false), NOBODY);
+    }
+
+    DirectoryOutput output(OutputTarget target, ForeignOutput.Owner owner) {
+        return DirectoryOutput.of(storages.apply(target.uri()), target, owner);
+    }
+
+    private OutputStorage storage(String uri) {
+        if (storages.apply(uri) instanceof OutputStorage output) {
+            return output;
+        }
+        throw RondoException.user("unknown-scheme", "Nothing can be written to " + uri + ".");
+    }
+}

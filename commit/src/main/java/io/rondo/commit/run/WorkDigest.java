@@ -1,0 +1,132 @@
+package io.rondo.commit.run;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.engine.storage.LocalStorage;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.plan.InputSplit;
+import io.rondo.plan.io.Passwords;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/**
+ * Tells whether a run repeats another: whether it has the same program, jars, arguments, settings of its own, side
+ * files, inputs and outputs. What differs between two containers is left out: the numbers of devices and inodes, the
+ * engine's settings, and how files are cut into splits.
+ */
+final class WorkDigest {
+    /** Makes each guess at a secret take some hundredths of a second. */
+    private static final int ROUNDS = 100_000;
+
+    private static final int DIGEST_BITS = 256;
+
+    private WorkDigest() {}
+
+    static String of(JobSubmission submission, List<InputSplit> splits) {
+        Set<String> parts = new TreeSet<>();
+        Set<String> secrets = new TreeSet<>();
+        parts.add("program " + submission.code().programClass());
+        List<String> arguments = submission.code().arguments();
+        List<String> shown = withoutPasswords(submission.code());
+        for (int i = 0; i < arguments.size(); i++) {
+            String word = arguments.get(i);
+            if (word.equals(shown.get(i))) {
+                parts.add("argument " + i + " " + delimited(word));
+            } else {
+                String option = i > 0 && arguments.get(i - 1).startsWith("-") ? arguments.get(i - 1) : "";
+                secrets.add("argument " + i + " " + delimited(Passwords.withoutLogins(option, word)));
+            }
+        }
+        for (Map.Entry<String, String> setting : submission.settings().entrySet()) {
+            String key = setting.getKey();
+            if (!key.startsWith("rondo.")) {
+                String value = setting.getValue();
+                if (value.equals(Passwords.hiddenInSetting(key, value))) {
+                    parts.add("setting " + delimited(key) + delimited(value));
+                } else {
+                    secrets.add("setting " + delimited(key) + delimited(Passwords.withoutLogins(key, value)));
+                }
+            }
+        }
+        for (Artifact artifact : submission.code().jars()) {
+            if (artifact.kind().equals("file")) {
+                parts.add("side file " + artifact.name() + " " + artifact.sha256());
+            } else {
+                parts.add("jar " + contentOf(artifact)); // a temporary one has another name each time
+            }
+        }
+        for (OutputTarget output : submission.outputs()) {
+            parts.add("output " + output.uri());
+        }
+        for (InputSplit split : splits) {
+            for (FileSlice slice : split.slices()) {
+                String lengthAndTime =
+                        slice.identity().substring(slice.identity().indexOf('/') + 1);
+                parts.add("file " + slice.uri() + " " + lengthAndTime);
+            }
+            if (split.ofSource().isPresent()) {
+                parts.add("split "
+                        + HexFormat.of().formatHex(split.ofSource().get().bytes()));
+            }
+        }
+        String plain = of(String.join("\n", parts));
+        return secrets.isEmpty() ? plain : slowDigest(String.join("\n", secrets), plain);
+    }
+
+    private static String delimited(String text) {
+        return text.length() + ":" + text;
+    }
+
+    /** What looks like a secret may be a page's token, so it counts; but a quick digest would give a real one away. */
+    private static String slowDigest(String secrets, String salt) {
+        PBEKeySpec key =
+                new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), ROUNDS, DIGEST_BITS);
+        try {
+            return HexFormat.of()
+                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                            .generateSecret(key)
+                            .getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This Java cannot digest secrets with PBKDF2", e);
+        }
+    }
+
+    /** A jar that is built again has other times in it, so only the names and checksums of its entries count. */
+    private static String contentOf(Artifact jar) {
+        try (ZipFile zip = new ZipFile(LocalStorage.path(jar.uri()).toFile())) {
+            return of(zip.stream()
+                    .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
+                    .sorted()
+                    .collect(Collectors.joining("\n")));
+        } catch (IOException e) {
+            return jar.sha256(); // the job's tasks say what is wrong with it
+        }
+    }
+
+    static String of(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Most arguments are plain paths, and need no search. */
+    private static List<String> withoutPasswords(ProgramCode code) {
+        for (String word : code.arguments()) {
+            if (word.startsWith("-") || word.contains(" ") || word.contains("=") || word.contains(":")) {
+                return code.shownArguments();
+            }
+        }
+        return code.arguments();
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * The steps of a commit for outputs outside Rondo's store. Start with {@link io.rondo.worker.commit.ForeignOutput}.
- * Nothing here decides whether a job commits; the jobmaster does.
- */
-package io.rondo.worker.commit;
