@@ -41,7 +41,8 @@ record StageReport(List<StageSpec> stages) {
         List<String> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
             String location = location(step);
-            lines.add(location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()));
+            lines.add(
+                    location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()));
         }
         if (description.omitted() > 0 && !lines.isEmpty()) {
             lines.add(lines.size() - 1, "(" + Quantities.count(description.omitted(), "more step") + ")");

@@ -233,8 +233,7 @@ public final class SubmitCommand extends Command {
                 Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
                 JobRequest request = JobRequest.of(
                         new LoadedProgram(program, loader), words.arguments(), words.files(), job, settings, false);
-                return print(
-                        onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
+                return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }
             Engine opened = new IdleRuns(engine.get());
             if (!workflow) { // which may run any number of jobs, and remove their outputs

@@ -144,7 +144,8 @@ class ExplainTest {
     @Test
     void saysWhyAStepRunsInOneTask() throws IOException {
         String text = explain(ExitCode.SUCCEEDED, "Numbers", input("in"));
-        assertTrue(text.contains("map [objects in one task: map at Count.java:24 depends on the records before]"), text);
+        assertTrue(
+                text.contains("map [objects in one task: map at Count.java:24 depends on the records before]"), text);
     }
 
     @Test

@@ -199,7 +199,15 @@ final class PlanRecorder implements Plan {
     void showAs(Step step, List<Call> calls) {
         steps.set(
                 step.id(),
-                new Step(step.id(), step.verb(), step.inputs(), step.lookups(), step.action(), step.types(), step.functions(), calls));
+                new Step(
+                        step.id(),
+                        step.verb(),
+                        step.inputs(),
+                        step.lookups(),
+                        step.action(),
+                        step.types(),
+                        step.functions(),
+                        calls));
     }
 
     <K, V> Lookup<K, V> lookup(Step table) {

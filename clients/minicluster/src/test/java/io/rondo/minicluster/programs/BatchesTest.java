@@ -154,12 +154,18 @@ class BatchesTest {
     void countersCountRecordsAndNotChunks(MiniCluster cluster) throws Exception {
         Map<String, Long> counters = cluster.run(job("counts of counts")).counters();
         Map.of(
-                        "rondo.map-input-records", ROWS,
-                        "rondo.map-input-bytes", (ROWS + 1) * LINE,
-                        "rondo.map-output-records", ROWS + 50,
-                        "rondo.reduce-input-records", 50 + 1,
-                        "rondo.reduce-input-groups", 50 + 1,
-                        "rondo.output-records", 1)
+                        "rondo.map-input-records",
+                        ROWS,
+                        "rondo.map-input-bytes",
+                        (ROWS + 1) * LINE,
+                        "rondo.map-output-records",
+                        ROWS + 50,
+                        "rondo.reduce-input-records",
+                        50 + 1,
+                        "rondo.reduce-input-groups",
+                        50 + 1,
+                        "rondo.output-records",
+                        1)
                 .forEach((name, count) -> assertEquals((long) count, counters.get(name), name));
     }
 

@@ -132,8 +132,7 @@ class OneMeaningTest {
                 case CONSTANT -> counted(rows.map(Hit::of).filter(hit -> hit != Hit.INVALID));
                 case CONSTANT_IN_A_METHOD ->
                     counted(rows.map(Hit::of).filter(hit -> hit.id > 0).filter(Hit::isValid));
-                case CONSTANT_IN_A_STATIC_PREDICATE ->
-                    counted(rows.map(Hit::of).filter(hit -> IS_VALID.test(hit)));
+                case CONSTANT_IN_A_STATIC_PREDICATE -> counted(rows.map(Hit::of).filter(hit -> IS_VALID.test(hit)));
                 case CONSTANT_IN_A_CAPTURED_PREDICATE ->
                     counted(rows.map(Hit::of).filter(isValid::test));
                 case CONSTANT_IN_AN_AGGREGATE ->
@@ -146,20 +145,17 @@ class OneMeaningTest {
                             .filter(id -> (Object) id != MISSING));
                 case IDENTITY_SET -> counted(rows.map(Hit::of).filter(hit -> !invalid.contains(hit)));
                 case CAPTURED_SCRATCH ->
-                    added(rows.filter(row -> scratch.reset(row.text).matches())
-                            .map(row -> new Hit(matched(scratch))));
+                    added(rows.filter(row -> scratch.reset(row.text).matches()).map(row -> new Hit(matched(scratch))));
                 case STATIC_SCRATCH ->
                     added(rows.filter(row -> SCRATCH.reset(row.text).matches())
                             .filter(row -> row.id > 0)
                             .map(row -> new Hit(matched(SCRATCH))));
-                case SCRATCH_OF_A_MAPPER ->
-                    added(rows.map(Remembering.class).map(row -> new Hit(matched(SCRATCH))));
+                case SCRATCH_OF_A_MAPPER -> added(rows.map(Remembering.class).map(row -> new Hit(matched(SCRATCH))));
                 case SCRATCH_IN_AN_AGGREGATE ->
                     rows.filter(row -> scratch.reset(row.text).matches()).aggregate(sum(row -> matched(scratch)));
                 case SCRATCH_IN_AN_ENUM ->
                     added(rows.filter(row -> (Last.SEEN.id[0] = row.id) > 0).map(row -> new Hit(Last.SEEN.id[0])));
-                case NUMBERING ->
-                    added(rows.map(row -> new Hit(next.incrementAndGet() == row.id ? row.id : 0)));
+                case NUMBERING -> added(rows.map(row -> new Hit(next.incrementAndGet() == row.id ? row.id : 0)));
                 case RUNNING_TOTAL ->
                     added(rows.map(row -> new Hit(total[0] += row.id)).top(1, Hit::id));
                 case FIRST_OF_EACH -> counted(rows.map(row -> row.id % 7).filter(seen::add));
@@ -178,7 +174,11 @@ class OneMeaningTest {
         TestJob job = TestJob.of(program, directory.resolve("rows.csv"), directory.resolve("out"), choice)
                 .setting("rondo.split-size", splitSize)
                 .reducers(3);
-        return LocalJobRunner.run(job).text("main").lines().map(line -> line.substring(line.indexOf('\t') + 1)).toList();
+        return LocalJobRunner.run(job)
+                .text("main")
+                .lines()
+                .map(line -> line.substring(line.indexOf('\t') + 1))
+                .toList();
     }
 
     @ParameterizedTest

@@ -73,7 +73,8 @@ public final class JobPlanner {
         this(storages, paths, checksOutputs, true);
     }
 
-    private JobPlanner(Function<String, Storage> storages, PathResolution paths, boolean checksOutputs, boolean readsAll) {
+    private JobPlanner(
+            Function<String, Storage> storages, PathResolution paths, boolean checksOutputs, boolean readsAll) {
         this.readsAll = readsAll;
         this.storages = storages;
         this.paths = paths;
@@ -254,7 +255,8 @@ public final class JobPlanner {
         return job;
     }
 
-    private JobSizes sizes(JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
+    private JobSizes sizes(
+            JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
         if (foldBuffer == 0 && paths.local()) {
@@ -263,7 +265,8 @@ public final class JobPlanner {
         return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, objectSteps);
     }
 
-    private StageGraph cut(JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+    private StageGraph cut(
+            JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
         KeySampler sampler =
                 new KeySampler(storages, splits, new SamplingContext(request.settings(), request.files(), storages));
         JobStorages.Use files = JobStorages.use(storages);

@@ -224,7 +224,9 @@ public final class BatchPipeline implements Closeable {
         }
         Shuffle table = ((Operation.Measure) operation).table();
         Emitter<Object, Object> out = singles.output(operator);
-        ends.put(operator.id(), () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
+        ends.put(
+                operator.id(),
+                () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
         return batch -> {};
     }
 
@@ -292,8 +294,8 @@ public final class BatchPipeline implements Closeable {
         }
         singles.count(CounterNames.KEY_FILTERS);
         return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
-            KeyFilter.Builder keys =
-                    new KeyFilter.Builder(modes.sideOf(send.step(), filter.side()).keys());
+            KeyFilter.Builder keys = new KeyFilter.Builder(
+                    modes.sideOf(send.step(), filter.side()).keys());
             host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
             return keys.build();
         }));

@@ -136,7 +136,12 @@ final class JoinProbe implements BatchSink {
             throws Exception {
         Cursor cursor = of.enter(host.cursor());
         try {
-            loop.run(join.exchanged() ? rightRows : leftRows, join.exchanged() ? leftRows : rightRows, rows, count, cursor);
+            loop.run(
+                    join.exchanged() ? rightRows : leftRows,
+                    join.exchanged() ? leftRows : rightRows,
+                    rows,
+                    count,
+                    cursor);
         } catch (Exception e) {
             RowGetter keys = layout.left().keys().getter();
             keys.bind(of.keys(layout.left().keys()));

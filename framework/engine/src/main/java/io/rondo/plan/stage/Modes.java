@@ -125,7 +125,8 @@ public final class Modes {
             return step.action() instanceof Action.Join
                     ? Optional.of(sideOf(step, send.shuffle()))
                     : layouts.before(step, 0)
-                            .filter(in -> send.shuffle().inChunks() || in.values().isRecord());
+                            .filter(in ->
+                                    send.shuffle().inChunks() || in.values().isRecord());
         } else if (operation instanceof Operation.Each) {
             boolean records =
                     layouts.after(step).filter(out -> out.values().isRecord()).isPresent();

@@ -57,8 +57,7 @@ public final class ObjectSteps {
             tie(
                     step,
                     ObjectSteps::givesObjects,
-                    step.shown() + " may compare references"
-                            + (own.isCertain() ? "" : " in code that cannot be seen"));
+                    step.shown() + " may compare references" + (own.isCertain() ? "" : " in code that cannot be seen"));
         }
         if (mayCount(step) && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
             isolate(step, step.shown() + " depends on the records before");
@@ -96,7 +95,8 @@ public final class ObjectSteps {
 
     private void isolate(Step last, String cause) {
         found.putIfAbsent(last.id(), new ObjectStep(last.id(), false, cause));
-        for (int id : sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
+        for (int id :
+                sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
             Step step = plan.steps().get(id);
             if (mayCount(step) || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
                 found.put(id, new ObjectStep(id, true, cause));

@@ -44,7 +44,13 @@ final class StageCutter {
                 results[step.id()] = place(step);
             }
         }
-        return new StageGraph(plan, sizes, StageDraft.finish(graph.stages()), graph.operators(), lookups, layouts.map(all -> new Modes(all, graph.operators())));
+        return new StageGraph(
+                plan,
+                sizes,
+                StageDraft.finish(graph.stages()),
+                graph.operators(),
+                lookups,
+                layouts.map(all -> new Modes(all, graph.operators())));
     }
 
     private PlacedOperator place(Step step) {
@@ -148,8 +154,7 @@ final class StageCutter {
     /** The codec is asked for at any size, so that records which cannot travel are refused at any size. */
     private PlacedOperator inOneTask(Step step, Codec<Object> pairs) {
         PlacedOperator input = input(step, 0);
-        boolean isOne =
-                input.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
+        boolean isOne = input.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
         return isOne ? input : graph.hold(step, input, pairs, 1);
     }
 

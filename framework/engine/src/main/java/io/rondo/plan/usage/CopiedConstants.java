@@ -29,8 +29,8 @@ public final class CopiedConstants {
             Map<Field, Boolean> copied = new HashMap<>();
             for (int input : step.inputs()) {
                 leaving.get(input)
-                        .forEach((constant, isCopy) -> copied.merge(
-                                constant, isCopy || step.action().movesRecords(), Boolean::logicalOr));
+                        .forEach((constant, isCopy) ->
+                                copied.merge(constant, isCopy || step.action().movesRecords(), Boolean::logicalOr));
             }
             for (Field constant : effects.of(step).constantsCompared()) {
                 if (copied.getOrDefault(constant, false)) {
@@ -67,8 +67,9 @@ public final class CopiedConstants {
 
     private static IllegalPlan refusal(Step step, Field constant) {
         String name = ReachableCode.nameOf(constant);
-        return new IllegalPlan(step.shown() + " compares a " + constant.getType().getName() + " with " + name
-                + " by == or !=, after a shuffle or join that has made copies of the records. Write " + name
-                + ".equals(…), or compare before that step.");
+        return new IllegalPlan(
+                step.shown() + " compares a " + constant.getType().getName() + " with " + name
+                        + " by == or !=, after a shuffle or join that has made copies of the records. Write " + name
+                        + ".equals(…), or compare before that step.");
     }
 }

@@ -55,7 +55,8 @@ final class KnownClasses {
     }
 
     private static boolean isValue(Class<?> type) {
-        return !Copies.needed(DataType.of(type)) || CONSTANT.matcher(type.getName()).matches();
+        return !Copies.needed(DataType.of(type))
+                || CONSTANT.matcher(type.getName()).matches();
     }
 
     /** Notes what a method of the JDK may do. */

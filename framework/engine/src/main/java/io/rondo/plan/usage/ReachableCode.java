@@ -228,13 +228,17 @@ final class ReachableCode {
     /** Enums and Scala's objects are the same after a shuffle. */
     private static boolean losesIdentity(Field constant) {
         Class<?> type = constant.getType();
-        return !type.isEnum() && !KnownClasses.isOfJdk(type) && !constant.getName().equals("MODULE$");
+        return !type.isEnum()
+                && !KnownClasses.isOfJdk(type)
+                && !constant.getName().equals("MODULE$");
     }
 
     /** A static field is not read here, since that would initialise its class. It may hold what that would make. */
     private void addWhatIsInitialised(Class<?> type) throws ClassNotFoundException {
         MethodNode initialiser = found.add(List.of(type, INITIALISER))
-                ? ClassFile.of(type).map(file -> file.method(INITIALISER, "()V")).orElse(null)
+                ? ClassFile.of(type)
+                        .map(file -> file.method(INITIALISER, "()V"))
+                        .orElse(null)
                 : null;
         if (initialiser == null) {
             return;

@@ -103,7 +103,11 @@ class TablesTest {
         Layout layout = KEYS.get(0).withValues(Long.class);
         List<Integer> waiting = new ArrayList<>();
         BatchSink large = new NarrowSteps(host.cursor())
-                .map(n -> "x".repeat(1 << 20), layout.values(), Shape.of(String.class), batch -> waiting.add(batch.count()));
+                .map(
+                        n -> "x".repeat(1 << 20),
+                        layout.values(),
+                        Shape.of(String.class),
+                        batch -> waiting.add(batch.count()));
         feed(rows(KEYS.get(0), 100, 100, 0), layout, large);
         assertEquals(100, waiting.stream().mapToInt(count -> count).sum());
         assertEquals(3, waiting.stream().mapToInt(count -> count).max().orElseThrow());

@@ -39,7 +39,15 @@ class StageGraphTest {
         }
         return StageGraph.of(
                 plan,
-                new JobSizes(Collections.nCopies(plan.inputs().size(), 2), sizes, 100, 1 << 20, 16, false, false, List.of()));
+                new JobSizes(
+                        Collections.nCopies(plan.inputs().size(), 2),
+                        sizes,
+                        100,
+                        1 << 20,
+                        16,
+                        false,
+                        false,
+                        List.of()));
     }
 
     /** Each stage with those that it reads and those that it awaits. */

@@ -113,7 +113,13 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 .map(name -> shortened(Passwords.hiddenIn(name)))
                 .toList();
         return new StepDescription(
-                call.verb(), names, work.names.size() - names.size(), work.note, shortened(call.file()), call.line(), shortened(String.join(", ", work.runs)));
+                call.verb(),
+                names,
+                work.names.size() - names.size(),
+                work.note,
+                shortened(call.file()),
+                call.line(),
+                shortened(String.join(", ", work.runs)));
     }
 
     private static String shortened(String name) {

@@ -82,7 +82,7 @@ public record StageDescription(List<StepDescription> steps, int omitted, List<Fe
     /** The texts that it holds in memory. */
     public Stream<String> texts() {
         return steps.stream()
-                .flatMap(
-                        step -> Stream.concat(Stream.of(step.verb(), step.note(), step.file(), step.runs()), step.names().stream()));
+                .flatMap(step -> Stream.concat(
+                        Stream.of(step.verb(), step.note(), step.file(), step.runs()), step.names().stream()));
     }
 }
