@@ -9,13 +9,15 @@ import java.util.BitSet;
  * these methods or {@code next}, never both. For one thread.
  *
  * <p>A column is asked for only when a step needs it, and only for the rows that earlier steps have left. A reader
- * may put off decoding until then. Any method reports bad data as {@code next} would, with file, row and column.
+ * may put off decoding until then, but not the search for bad rows: {@link #nextBatch} fails at the row at which
+ * {@code next} would, whatever is selected or asked for. Only the record's constructor is left to the caller, and only
+ * damage to bytes that nobody needs may go unnoticed. A failure names file, row and column.
  */
 public interface BatchReader {
     /** The record class of the rows. */
     Class<?> rowClass();
 
-    /** Names the components that may be asked for; the others need not be read. Called before the first batch. */
+    /** Names the components that may be asked for; the others are only checked. Called before the first batch. */
     void select(BitSet components);
 
     /**

@@ -124,13 +124,15 @@ class RowBatchesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CSV", "JSON", "AVRO"})
-    void componentsThatAreNotSelectedAreNotConverted(Format format) throws IOException {
+    void componentsThatAreNotSelectedAreChecked(Format format) throws IOException {
         List<Note> notes = IntStream.range(0, 2500)
                 .mapToObj(i -> new Note(i % 1500 == 7 ? null : Long.valueOf(i), "no number"))
                 .toList();
         var file = MemoryFile.of(format.output(), Note.class, notes);
-        assertEquals(notes.stream().map(Note::id).toList(), ids(file, format.input(Count.class), row -> true));
-        file.assertRefused(format.input(Count.class), "in column text");
+        assertEquals(notes.stream().map(Note::id).toList(), ids(file, format.input(Note.class), row -> true));
+        String message = assertThrows(UnreadableInput.class, () -> ids(file, format.input(Count.class), row -> true))
+                .getMessage();
+        assertTrue(message.contains("in column text"), message);
     }
 
     @Test

@@ -18,7 +18,10 @@ import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.Decoder;
 
-/** Reads a slice of an Avro file. The selected fields are decoded as their rows go by, and the others are skipped. */
+/**
+ * Reads a slice of an Avro file. A field is decoded as its row goes by if it is selected or could make the row bad, and
+ * is skipped otherwise.
+ */
 final class AvroBatches extends ContainerReader implements SliceBatches {
     /** A key is the block's offset, shifted by this, plus the row's number in the block. No byte holds so many rows. */
     private static final int ROW_BITS = 20;
@@ -70,7 +73,9 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     }
 
     @Override
-    public void select(BitSet fields) {
+    public void select(BitSet selected) {
+        BitSet fields = Refusals.ofFields(schema(), type);
+        fields.or(selected);
         fields.stream().forEach(field -> columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS));
         if (schema().isUnion()) {
             List<RowReader> branches = schema().getTypes().stream()
@@ -128,6 +133,12 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
                 columns[absent[i]].set(row, defaults[i]);
             }
         };
+    }
+
+    /** {@link #nextBatch} has reported the values that do not fit, which leaves the missing ones. */
+    @Override
+    public boolean mayBeBad(int field) {
+        return columns[field] != null && !type.fields().get(field).type().nullable();
     }
 
     @Override

@@ -15,8 +15,7 @@ import java.util.List;
 
 /**
  * Reads a slice of a CSV file. Each slice finds the dialect in the head of the file, so all of them agree. The quotes,
- * the number of fields and the character set are checked in all rows, but a field is parsed only when its value is
- * asked for.
+ * the number of fields and the character set are checked as the rows are found, and the fields column by column.
  */
 final class CsvBatches implements SliceBatches {
     private final FileSlice slice;
@@ -85,18 +84,18 @@ final class CsvBatches implements SliceBatches {
 
     @Override
     public void select(BitSet fields) {
-        fields.stream().forEach(field -> columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS));
-    }
-
-    @Override
-    public boolean parsesText() {
-        return true;
+        for (int field = 0; field < columns.length; field++) {
+            if (fields.get(field) || mayBeBad(field)) {
+                columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS);
+            }
+        }
     }
 
     @Override
     public boolean mayBeBad(int field) {
-        return dialect.header().position(field) >= 0
-                && dialect.header().type(field).kind() != ScalarType.Kind.STRING;
+        return dialect.header().position(field) < 0
+                ? type.refusesAbsent(field)
+                : dialect.header().type(field).kind() != ScalarType.Kind.STRING;
     }
 
     @Override

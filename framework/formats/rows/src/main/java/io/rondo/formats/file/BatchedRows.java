@@ -18,8 +18,8 @@ import java.util.BitSet;
  * Offers the batches of a format to the engine, as they are or record by record, and reports failures as
  * {@link WatchedFile} tells them apart. A file of no bytes has no rows.
  *
- * <p>A column is decoded when it is asked for, or at once if it is parsed from text, and its first bad row fails. But where bad rows are set aside, each
- * batch is checked whole before it is offered, so that the rejects do not depend on what the steps ask for.
+ * <p>Each batch is checked whole before it is offered, so that its bad rows do not depend on what the steps ask for. A
+ * column that cannot make a row bad is decoded only when it is asked for.
  */
 final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader {
     private final RowInput<R> input;
@@ -51,8 +51,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     /** The fields that were decoded to check the batch. */
     private final BitSet checked = new BitSet();
 
-    /** The fields that are selected only to find bad rows, so that their values are not needed. */
-    private final BitSet onlyChecked = new BitSet();
+    
 
     /** The rows of the batch as the caller has got them. */
     private int[] listed;
@@ -146,12 +145,8 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     }
 
     private void begin() throws IOException {
-        if (rejects != null) {
-            if (PlainRecords.isPlain(type.javaClass())) {
-                onlyChecked.set(0, primitive.length);
-                onlyChecked.andNot(selected);
-            }
-            selected.set(0, primitive.length);
+        if (rejects != null && !PlainRecords.isPlain(type.javaClass())) {
+            selected.set(0, primitive.length); // for the constructor
         }
         opened().reportTo(problems);
         begun = true;
@@ -161,8 +156,8 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private int endAtFirstBad(int[] rows, int count) {
         int left = endAt(problems.takeFirst(), rows, count);
         checked.clear();
-        for (int field = 0; field < primitive.length && left > 0 && batches.parsesText(); field++) {
-            if (selected.get(field) && batches.mayBeBad(field)) {
+        for (int field = 0; field < primitive.length && left > 0 ; field++) {
+            if (batches.mayBeBad(field)) {
                 left = endAt(firstBad(field, rows, left), rows, left);
                 checked.set(field);
             }
@@ -188,7 +183,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         int left = withoutBad(rows, count);
         checked.clear();
         for (int field = 0; field < primitive.length && left > 0; field++) {
-            if (constructs || primitive[field] || batches.mayBeBad(field)) {
+            if (constructs || batches.mayBeBad(field)) {
                 BadRow fatal = decode(field, rows, left);
                 if (fatal != null) {
                     throw failure(fatal);
@@ -263,10 +258,10 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private BadRow decode(int field, int[] rows, int count) {
         BadRow fatal = null;
         try {
-            if (onlyChecked.get(field)) {
-                batches.check(field, rows, count);
-            } else {
+            if (selected.get(field)) {
                 batches.decode(field, rows, count);
+            } else {
+                batches.check(field, rows, count);
             }
         } catch (BadRow e) {
             fatal = e;

@@ -20,25 +20,18 @@ public interface SliceBatches extends Closeable {
      */
     default void reportTo(BadRows badRows) {}
 
-    /** False if {@link #decode} never reports a row for a field, which then need not be decoded to find bad rows. */
-    default boolean mayBeBad(int field) {
-        return true;
-    }
-
     /**
-     * Whether {@link #decode} parses text that people have typed. A selected field is then checked in every row, so that a
-     * typing error does not hide behind a filter.
+     * Whether a field has to be decoded to find the bad rows of the batch, be it selected or not. False only if
+     * {@link #decode} would report no row, and give no null for a primitive.
      */
-    default boolean parsesText() {
-        return false;
-    }
+    boolean mayBeBad(int field);
 
     /** As in {@link io.rondo.plan.format.GuessingReader}. */
     default long guessedRows() {
         return 0;
     }
 
-    /** Called once, before the first batch. */
+    /** Names the fields whose values are needed. Called once, before the first batch. */
     void select(BitSet fields);
 
     /**
@@ -55,7 +48,7 @@ public interface SliceBatches extends Closeable {
      */
     void decode(int field, int[] rows, int count) throws IOException;
 
-    /** Like {@link #decode} for a field that nobody reads: only its bad rows and its nulls have to be found. */
+    /** Like {@link #decode} for a field that is not selected: only its bad rows and its nulls have to be found. */
     default void check(int field, int[] rows, int count) throws IOException {
         decode(field, rows, count);
     }

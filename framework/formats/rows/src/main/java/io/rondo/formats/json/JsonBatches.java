@@ -60,6 +60,12 @@ final class JsonBatches implements SliceBatches {
         reader = objects::read;
     }
 
+    /** {@link #nextBatch} has reported the values that do not fit, which leaves the missing ones. */
+    @Override
+    public boolean mayBeBad(int field) {
+        return !type.fields().get(field).type().nullable();
+    }
+
     @Override
     public int nextBatch(int[] rows) throws IOException {
         if (source == null || !source.nextBatch()) {

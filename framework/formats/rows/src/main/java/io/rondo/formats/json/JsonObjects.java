@@ -24,8 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads JSON objects into a column for each selected field of a record. Other members are skipped, and missing ones are
- * null.
+ * Reads JSON objects into a column for each field of a record. Other members are skipped, and missing ones are null.
  */
 final class JsonObjects {
     /** Longer texts are neither numbers nor times, and are not cached. */
@@ -45,7 +44,7 @@ final class JsonObjects {
     private static final Match SKIPPED = new Match(-1, MISSING);
 
     private final RowType<?> type;
-    private final int[] selected;
+    private final BitSet selected;
     private final Column[] columns;
     private final TextColumn[] texts;
     private final Map<String, Match> matches = new HashMap<>();
@@ -57,18 +56,19 @@ final class JsonObjects {
 
     private final BadValue[] failures;
 
-    JsonObjects(RowType<?> type, BitSet fields, int rows) {
+    /** @param selected the fields whose values are needed; the others are only checked */
+    JsonObjects(RowType<?> type, BitSet selected, int rows) {
         this.type = type;
         int width = type.fields().size();
-        selected = fields.stream().toArray();
+        this.selected = selected;
         columns = new Column[width];
         texts = new TextColumn[width];
         found = new byte[width];
         failures = new BadValue[width];
-        for (int field : selected) {
+        for (int field = 0; field < columns.length; field++) {
             columns[field] = Column.of(type.classOf(field), rows);
             if (type.fields().get(field).type() instanceof ScalarType scalar) {
-                texts[field] = new TextColumn(scalar, columns[field], selected.length);
+                texts[field] = new TextColumn(scalar, columns[field], width);
             }
         }
     }
@@ -79,8 +79,8 @@ final class JsonObjects {
 
     /** Begins a batch. */
     void clear() {
-        for (int field : selected) {
-            columns[field].nulls = null;
+        for (Column column : columns) {
+            column.nulls = null;
         }
     }
 
@@ -108,7 +108,7 @@ final class JsonObjects {
                 }
             }
         }
-        for (int field : selected) {
+        for (int field = 0; field < columns.length; field++) {
             if (found[field] == MISSING) {
                 columns[field].set(row, type.absent(field));
             } else if (failures[field] != null) {
@@ -121,7 +121,7 @@ final class JsonObjects {
         Match match = matches.get(name);
         if (match == null) {
             int field = type.fieldOf(name);
-            match = field < 0 || columns[field] == null
+            match = field < 0
                     ? SKIPPED
                     : new Match(field, type.fields().get(field).name().equals(name) ? BY_EQUAL_NAME : BY_SIMILAR_NAME);
             if (matches.size() < MAX_KNOWN_NAMES) {
@@ -133,6 +133,10 @@ final class JsonObjects {
 
     private void readField(JsonParser parser, int field, int row) throws IOException {
         JsonToken token = parser.currentToken();
+        if (token == JsonToken.VALUE_STRING && !selected.get(field) && type.classOf(field) == String.class) {
+            parser.finishToken(); // which is stricter than skipping it
+            return;
+        }
         if (texts[field] != null && token.isScalarValue() && token != JsonToken.VALUE_NULL) {
             int length = copyShortText(parser);
             // A whole number is no text: it has no negative zero, and is no Base64.

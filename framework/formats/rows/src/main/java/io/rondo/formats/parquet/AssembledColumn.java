@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import java.util.ArrayList;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
@@ -22,6 +23,7 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
     private final InputFile file;
     private final SchemaNode stored;
     private final BadRows badRows;
+    private final List<Risk> risks = new ArrayList<>();
     private final Projection projection;
     private final MessageColumnIO columns;
     private Footer.RowGroup group;
@@ -40,7 +42,8 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
                 type,
                 assembled -> value = assembled,
                 bad -> problem = problem != null ? problem : bad,
-                bytes -> valueBytes += bytes);
+                bytes -> valueBytes += bytes,
+ risks);
         columns = new ColumnIOFactory(footer.createdBy)
                 .getColumnIO(
                         new MessageType("row", projection.schema().asGroupType().getFields()));
@@ -49,6 +52,11 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
     /** Returns the interface, so that the JVM loads none of the library's classes to verify a caller. */
     static ColumnReader of(InputFile file, Footer footer, SchemaNode stored, ColumnType type, BadRows badRows) {
         return new AssembledColumn(file, footer, stored, type, badRows);
+    }
+
+    @Override
+    public List<Risk> risks() {
+        return risks;
     }
 
     @Override

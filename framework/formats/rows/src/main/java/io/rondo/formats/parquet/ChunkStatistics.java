@@ -1,5 +1,7 @@
 package io.rondo.formats.parquet;
 
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.formats.parquet.SchemaNode.Meaning;
@@ -43,6 +45,19 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
             return new ChunkStatistics(column, chunk.values, nulls, oldMin, oldMax);
         }
         return new ChunkStatistics(column, chunk.values, nulls, null, null);
+    }
+
+    /** Whether all values of a column of whole numbers are known to lie in a range, as they are stored. */
+    boolean liesWithin(long lowest, long highest) {
+        if (min == null || min.length != column.width() || max.length != column.width()) {
+            return nulls == values;
+        }
+        return lowest <= number(min) && number(min) <= number(max) && number(max) <= highest;
+    }
+
+    private static long number(byte[] stored) {
+        ByteBuffer bytes = ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN);
+        return stored.length == Integer.BYTES ? bytes.getInt() : bytes.getLong();
     }
 
     /** The older fields take all numbers and bytes as signed, and some writers got bytes wrong (PARQUET-251). */

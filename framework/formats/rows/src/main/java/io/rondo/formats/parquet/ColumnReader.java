@@ -1,9 +1,13 @@
 package io.rondo.formats.parquet;
 
+import java.util.List;
 import io.rondo.plan.batch.Column;
 
 /** Reads the values of one component from row groups. It touches the file only when rows are asked for. */
 interface ColumnReader {
+    /** All ways in which the column could make a row bad, a null for a primitive among them. */
+    List<Risk> risks();
+
     /** Goes to the start of a row group. */
     void open(Footer.RowGroup group);
 

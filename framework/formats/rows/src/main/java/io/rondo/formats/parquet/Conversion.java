@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet;
 
+import org.apache.parquet.format.FieldRepetitionType;
+import java.time.Duration;
+import java.io.IOException;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
@@ -16,7 +19,7 @@ import org.apache.parquet.format.Type;
  * Converts the raw values of a column to a Java type. {@link #value} says what comes out; the common pairs of types
  * have loops of their own that give the same.
  */
-final class Conversion {
+final class Conversion implements Risk {
     /** A double holds these powers of ten exactly, and whole numbers below the limit, so their quotient rounds once. */
     private static final int MAX_EXACT_SCALE = 22;
 
@@ -95,6 +98,25 @@ final class Conversion {
             case DATE -> column.meaning == Meaning.DATE ? Shortcut.DATE : Shortcut.NONE;
             default -> Shortcut.NONE;
         };
+    }
+
+    @Override
+    public boolean existsIn(Footer footer, Footer.RowGroup group) throws IOException {
+        boolean refusesNull = !type.nullable() && column.repetition == FieldRepetitionType.OPTIONAL;
+        Class<?> stored = LogicalValues.classOf(column);
+        boolean takesAll = stored != null && type.takesAll(stored);
+        if (takesAll && !refusesNull) {
+            return false;
+        }
+        var chunk = ChunkStatistics.of(footer, group.chunks()[column.leaf], column);
+        if (refusesNull && chunk.nulls() != 0) {
+            return true;
+        } else if (shortcut == Shortcut.IN_RANGE) {
+            return !takesAll && !chunk.liesWithin(min, max);
+        } else if (column.meaning == Meaning.TIME && type.kind() == Kind.TIME) {
+            return !chunk.liesWithin(0, Duration.ofDays(1).toSeconds() * column.perSecond - 1);
+        }
+        return !takesAll;
     }
 
     /** Whether it pays to keep the results for a dictionary's entries. Arrays can be changed, so rows must not share them. */

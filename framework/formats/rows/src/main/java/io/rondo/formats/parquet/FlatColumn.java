@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import java.util.List;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
 import io.rondo.plan.batch.Column;
@@ -51,6 +52,11 @@ final class FlatColumn implements ColumnReader {
         this.column = column;
         this.conversion = conversion;
         pages = new Pages(file);
+    }
+
+    @Override
+    public List<Risk> risks() {
+        return List.of(conversion);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.rondo.formats.parquet;
 
+import java.util.UUID;
+import java.time.LocalDateTime;
 import io.rondo.formats.file.Intervals;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
@@ -74,6 +76,32 @@ final class LogicalValues {
             case UUID -> StoredValues.uuid(copy(raw, bytes));
             case FLOAT16 -> float16(littleEndian(raw, bytes).getShort());
             default -> asStored(column.physical, raw, bytes);
+        };
+    }
+
+    /**
+     * The class of the values that {@link #of} makes; null if they have several, or if the column can hold invalid ones,
+     * as a time beyond the day is.
+     */
+    static Class<?> classOf(SchemaNode column) {
+        return switch (column.meaning) {
+            case DECIMAL -> BigDecimal.class;
+            case DATE -> LocalDate.class;
+            case TIMESTAMP -> column.utc ? Instant.class : LocalDateTime.class;
+            case UNSIGNED -> column.physical == Type.INT32 ? Long.class : null;
+            case UUID -> UUID.class;
+            case FLOAT16 -> Float.class;
+            case TIME, LIST, MAP -> null;
+            case AS_STORED ->
+                switch (column.physical) {
+                    case BOOLEAN -> Boolean.class;
+                    case INT32 -> Integer.class;
+                    case INT64 -> Long.class;
+                    case FLOAT -> Float.class;
+                    case DOUBLE -> Double.class;
+                    case INT96 -> Instant.class;
+                    case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> byte[].class;
+                };
         };
     }
 

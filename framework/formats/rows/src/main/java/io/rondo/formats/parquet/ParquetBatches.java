@@ -53,7 +53,7 @@ final class ParquetBatches implements SliceBatches {
 
     private final ColumnReader[] readers;
 
-    /** By field; null unless it is selected or tested. */
+    /** By field; null until it is needed. */
     private final Column[] columns;
 
     /** The fields that the filter has had decoded for the whole batch. */
@@ -62,8 +62,11 @@ final class ParquetBatches implements SliceBatches {
     /** The rows of the batch that have been reported, or are deleted. */
     private final BitSet bad = new BitSet();
 
-    /** Null before the first batch. */
-    private BitSet wantedGroups;
+    /** The fields that are selected or tested. */
+    private final BitSet used = new BitSet();
+
+    /** By row group, the fields that could make one of its rows bad; null if it is not read, and before the first batch. */
+    private BitSet[] risky;
 
     private BadRows badRows;
     private int nextGroup;
@@ -134,16 +137,13 @@ final class ParquetBatches implements SliceBatches {
 
     @Override
     public void select(BitSet fields) {
-        for (int field = 0; field < columns.length; field++) {
-            if (!fields.get(field) && !tested.get(field)) {
-                readers[field] = null;
-                continue;
-            }
-            columns[field] = Column.of(type.classOf(field), Column.BATCH_ROWS);
-            for (int row = 0; stored[field] == null && row < Column.BATCH_ROWS; row++) {
-                columns[field].set(row, absent[field]);
-            }
-        }
+        used.or(fields);
+        used.or(tested);
+    }
+
+    @Override
+    public boolean mayBeBad(int field) {
+        return risky[nextGroup - 1].get(field);
     }
 
     @Override
@@ -185,15 +185,15 @@ final class ParquetBatches implements SliceBatches {
     }
 
     private boolean nextGroup() throws IOException {
-        if (wantedGroups == null) {
+        if (risky == null) {
             announceGroups();
         }
         while (nextGroup < footer.groups.size()) {
             RowGroup next = footer.groups.get(nextGroup++);
             batchStart = groupEnd;
             groupEnd += next.rows();
-            if (wantedGroups.get(nextGroup - 1)) {
-                open(next);
+            if (risky[nextGroup - 1] != null) {
+                open(next, risky[nextGroup - 1]);
                 return true;
             }
         }
@@ -204,23 +204,39 @@ final class ParquetBatches implements SliceBatches {
 
     /** Finds the row groups to read, and tells the file which of their chunks are needed. */
     private void announceGroups() throws IOException {
-        BitSet found = new BitSet();
+        BitSet[] found = new BitSet[footer.groups.size()];
         for (int number = 0; number < footer.groups.size(); number++) {
             RowGroup each = footer.groups.get(number);
             if (each.rows() > 0
                     && isInSlice(each)
                     && (tested.isEmpty() || filter.group().test(statistics(each)))) {
-                found.set(number);
+                found[number] = riskyFields(each);
                 List<ByteRange> chunks = new ArrayList<>();
                 for (int field = 0; field < readers.length; field++) {
-                    if (readers[field] != null) {
-                        addChunks(each, stored[field], chunks);
+                    if (readers[field] != null && (used.get(field) || found[number].get(field))) {
+ addChunks(each, stored[field], chunks);
                     }
                 }
                 file.willRead(chunks);
             }
         }
-        wantedGroups = found;
+        risky = found;
+    }
+
+    private BitSet riskyFields(RowGroup of) throws IOException {
+        BitSet fields = new BitSet();
+        for (int field = 0; field < readers.length; field++) {
+            if (readers[field] == null) {
+                fields.set(field, absent[field] == null && !type.fields().get(field).type().nullable());
+                continue;
+            }
+            for (Risk risk : readers[field].risks()) {
+                if (risk.existsIn(footer, of)) {
+                    fields.set(field);
+                }
+            }
+        }
+        return fields;
     }
 
     private void addChunks(RowGroup of, SchemaNode node, List<ByteRange> chunks) {
@@ -251,18 +267,30 @@ final class ParquetBatches implements SliceBatches {
         return statistics;
     }
 
-    private void open(RowGroup next) {
+    private void open(RowGroup next, BitSet checked) {
         group = next;
         groupStart = batchStart;
         long bytes = 0;
         for (int field = 0; field < readers.length; field++) {
-            if (readers[field] != null) {
+            boolean needed = used.get(field) || checked.get(field);
+            if (needed && columns[field] == null) {
+                columns[field] = newColumn(field);
+            }
+            if (needed && readers[field] != null) {
                 readers[field].open(next);
                 bytes += uncompressedBytes(stored[field]);
             }
         }
         long rowBytes = Math.max(1, bytes / next.rows());
         batchRows = (int) Math.max(1, Math.min(Column.BATCH_ROWS, BATCH_BYTES / rowBytes));
+    }
+
+    private Column newColumn(int field) {
+        Column column = Column.of(type.classOf(field), Column.BATCH_ROWS);
+        for (int row = 0; stored[field] == null && row < Column.BATCH_ROWS; row++) {
+            column.set(row, absent[field]);
+        }
+        return column;
     }
 
     private long uncompressedBytes(SchemaNode node) {

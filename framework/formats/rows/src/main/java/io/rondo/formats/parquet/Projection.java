@@ -32,9 +32,9 @@ record Projection(Type schema, Converter converter) {
      *
      * @param path names the column in messages
      */
-    private record Place(String path, Consumer<BadValue> problems, LongUnaryOperator rowBytes) {
+    private record Place(String path, Consumer<BadValue> problems, LongUnaryOperator rowBytes, List<Risk> risks) {
         Place below(String name) {
-            return new Place(path + "." + name, problems, rowBytes);
+            return new Place(path + "." + name, problems, rowBytes, risks);
         }
 
         Object attempt(Supplier<Object> step) {
@@ -53,15 +53,17 @@ record Projection(Type schema, Converter converter) {
      * @param target gets the column's value, unless that is null
      * @param problems gets those of the row that is being assembled
      * @param rowBytes adds to the bytes that have been assembled for that row, and returns their sum
+     * @param risks gets the ways in which a row could have problems
      */
     static Projection ofColumn(
             SchemaNode stored,
             ColumnType type,
             Consumer<Object> target,
             Consumer<BadValue> problems,
-            LongUnaryOperator rowBytes) {
+            LongUnaryOperator rowBytes,
+ List<Risk> risks) {
         List<Runnable> atEnd = new ArrayList<>();
-        Projection column = field(stored, type, new Place(stored.name, problems, rowBytes), target, atEnd);
+        Projection column = field(stored, type, new Place(stored.name, problems, rowBytes, risks), target, atEnd);
         return group(stored, List.of(column), () -> {}, () -> atEnd.forEach(Runnable::run));
     }
 
@@ -75,13 +77,14 @@ record Projection(Type schema, Converter converter) {
                         scalar,
                         place.path(),
                         (row, bad) -> place.problems().accept(bad));
-                return new Projection(
-                        primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
+                place.risks().add(conversion);
+                return new Projection(primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
             }
             BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());
             if (stored.repetition != FieldRepetitionType.OPTIONAL) {
                 throw mismatch;
             }
+            place.risks().add(Risk.ALWAYS);
             // A writer that has seen only nulls cannot know that they stand for records or lists.
             return asText(stored, value -> place.problems().accept(mismatch));
         } else if (isList && type instanceof ListType list) {
@@ -98,6 +101,9 @@ record Projection(Type schema, Converter converter) {
     private static Projection fields(SchemaNode stored, RowType<?> type, Place place, Consumer<Object[]> target) {
         Object[] blank = new Object[type.fields().size()];
         int[] positions = positions(stored, type, blank, place);
+        if (type.mayRefuse(positions)) {
+            place.risks().add(Risk.ALWAYS);
+        }
         Object[] values = new Object[positions.length];
         Map<Integer, Projection> parts = new TreeMap<>();
         List<Runnable> bareLists = new ArrayList<>();
@@ -156,7 +162,7 @@ record Projection(Type schema, Converter converter) {
         return of(
                 column,
                 RowType.of(AnyValue.class).fields().get(0).type(),
-                new Place(column.name, bad -> {}, bytes -> bytes),
+                new Place(column.name, bad -> {}, bytes -> bytes, new ArrayList<>()),
                 target);
     }
 

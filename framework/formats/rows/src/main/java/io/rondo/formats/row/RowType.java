@@ -1,5 +1,7 @@
 package io.rondo.formats.row;
 
+import java.util.stream.IntStream;
+import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.api.IllegalPlan;
 import io.rondo.plan.codec.DataType;
 import java.lang.invoke.MethodHandle;
@@ -147,6 +149,22 @@ public final class RowType<R> implements ColumnType {
             throw bad;
         }
         return value;
+    }
+
+    /** Whether the rows of an input that lacks a field's column are bad. */
+    public boolean refusesAbsent(int field) {
+        Object value = defaults.get(field);
+        return value == null ? !fields.get(field).type().nullable() : value instanceof BadValue;
+    }
+
+    /**
+     * Whether {@link #create} may refuse values that each fit their field.
+     *
+     * @param positions as {@link #positionsIn} gives them
+     */
+    public boolean mayRefuse(int[] positions) {
+        return (canonical != null && !PlainRecords.isPlain(javaClass))
+                || IntStream.range(0, positions.length).anyMatch(field -> positions[field] < 0 && refusesAbsent(field));
     }
 
     /** Whether {@link #withDefaults} has given a field a value, or a null. */

@@ -242,6 +242,21 @@ public final class ScalarType implements ColumnType {
         return throughText(value);
     }
 
+    /** Whether {@link #convert} gives a value for all that a file can hold of a class: no failure, and no null. */
+    public boolean takesAll(Class<?> stored) {
+        boolean whole = stored == Integer.class || stored == Long.class;
+        return stored == javaClass
+                || switch (kind) {
+                    case STRING -> true;
+                    case LONG, FLOAT, DECIMAL -> whole;
+                    case DOUBLE -> Number.class.isAssignableFrom(stored);
+                    case BYTES -> stored == String.class;
+                    case INSTANT -> stored == LocalDateTime.class;
+                    case LOCAL_DATE_TIME -> stored == Instant.class;
+                    default -> false;
+                };
+    }
+
     /** Converts a whole number as {@link #convert} does. */
     public Object fromLong(long number) {
         if (kind == Kind.LONG) {

@@ -119,18 +119,29 @@ public final class TextColumn {
 
     /** Like {@link #setPlain}, but need not make the values. */
     public int checkPlain(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
-        boolean dates = route == Route.DATE;
-        if (!dates && (route != Route.WHOLE || maxWhole < Integer.MAX_VALUE)) {
-            return setNumbers(bytes, bounds, rows, count, others);
+        return route == Route.DATE
+                ? checkDates(bytes, bounds, rows, count, others)
+                : checkNumbers(bytes, bounds, rows, count, others);
+    }
+
+    private static int checkDates(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            if (!PlainTimes.isCommonDate(bytes, bounds[2 * i], bounds[2 * i + 1])) {
+                others[left++] = rows[i];
+            }
         }
+        return left;
+    }
+
+    private int checkNumbers(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        boolean takesFewDigits = route == Route.WHOLE && maxWhole >= Integer.MAX_VALUE;
         int left = 0;
         for (int i = 0; i < count; i++) {
             int start = bounds[2 * i];
             int end = bounds[2 * i + 1];
-            boolean valid = dates
-                    ? PlainTimes.isCommonDate(bytes, start, end)
-                    : PlainNumber.isFewDigits(bytes, start, end)
-                            || (number.read(bytes, start, end) && setNumber(rows[i]));
+            boolean valid = (takesFewDigits && PlainNumber.isFewDigits(bytes, start, end))
+                    || (number.read(bytes, start, end) && (route == Route.DECIMAL ? isCertain() : setNumber(rows[i])));
             if (!valid) {
                 others[left++] = rows[i];
             }
@@ -177,7 +188,7 @@ public final class TextColumn {
     }
 
     private boolean setNumber(int row) {
-        if (pointInDoubt && number.hasDecimals() && !pointIsMark()) {
+        if (!isCertain()) {
             return false;
         } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
@@ -193,6 +204,11 @@ public final class TextColumn {
             return false;
         }
         return true;
+    }
+
+    /** Whether the number that has just been read has one meaning. */
+    private boolean isCertain() {
+        return !pointInDoubt || !number.hasDecimals() || pointIsMark();
     }
 
     private boolean pointIsMark() {

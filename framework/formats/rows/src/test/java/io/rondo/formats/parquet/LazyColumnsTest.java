@@ -26,19 +26,21 @@ import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What is not asked for is not decoded, and what fails names its row. */
+/** What is not asked for is not decoded unless it could be bad, and what fails names its row. */
 class LazyColumnsTest {
     record Pair(int left, long right) {}
+
+    record Texts(String left, String right) {}
 
     @Test
     void aPageWithoutWantedRowsIsNotLookedAt() throws Exception {
         MemoryFile file = file(row -> "" + row, row -> row == 150 ? "damage me" : "" + row, bytes -> {
             bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("149\t") + 7] ^= 1;
         });
-        try (var reader = open(file, Where.ALL)) {
-            assertEquals(250, first(reader).column(1, new int[] {5, 250}, 2).numbers[250]);
+        try (var reader = open(file, Texts.class, Where.ALL)) {
+            assertEquals("250", first(reader).column(1, new int[] {5, 250}, 2).objects[250]);
         }
-        try (var reader = open(file, Where.ALL)) {
+        try (var reader = open(file, Texts.class, Where.ALL)) {
             assertRefused(
                     "at row 121: in column right, a page is damaged (its checksum is wrong)",
                     () -> first(reader).column(1, new int[] {5, 120}, 2));
@@ -46,14 +48,14 @@ class LazyColumnsTest {
     }
 
     @Test
-    void anEntryThatDoesNotConvertFailsOnlyItsRows() throws Exception {
+    void anEntryThatDoesNotConvertEndsTheBatchBeforeItsRow() throws Exception {
         MemoryFile file = file(row -> row == 7 ? "seven" : "1", row -> "2", bytes -> {});
-        try (var reader = open(file, Where.ALL)) {
-            assertEquals(1, first(reader).column(0, new int[] {6, 8}, 2).numbers[8]);
-        }
-        try (var reader = open(file, Where.ALL)) {
-            assertRefused(
-                    "at row 8: in column left, \"seven\"", () -> first(reader).column(0, new int[] {6, 7}, 2));
+        try (var reader = open(file, Pair.class, Where.ALL)) {
+            BatchReader batches = (BatchReader) reader;
+            batches.select(new BitSet());
+            int[] rows = new int[Column.BATCH_ROWS];
+            assertEquals(7, batches.nextBatch(rows));
+            assertRefused("at row 8: in column left, \"seven\"", () -> batches.nextBatch(rows));
         }
     }
 
@@ -61,7 +63,7 @@ class LazyColumnsTest {
     void recordsComeUpToTheFirstBadRowOfAnyColumn() throws Exception {
         MemoryFile file = file(row -> row == 1500 ? "x" : "1", row -> row == 1400 ? null : "2", bytes -> {});
         for (Where condition : List.of(Where.ALL, Where.equalTo("left", 1))) {
-            try (var reader = open(file, condition)) {
+            try (var reader = open(file, Pair.class, condition)) {
                 for (int row = 0; row < 1400; row++) {
                     assertTrue(reader.next());
                     assertEquals(new Pair(1, 2), reader.value());
@@ -69,7 +71,7 @@ class LazyColumnsTest {
                 assertRefused("at row 1401: in column right, the value is missing", reader::next);
             }
         }
-        try (var reader = open(file, Where.equalTo("left", 3).or(Where.equalTo("left", 0)))) {
+        try (var reader = open(file, Pair.class, Where.equalTo("left", 3).or(Where.equalTo("left", 0)))) {
             assertRefused("at row 1501: in column left, \"x\"", reader::next);
         }
     }
@@ -109,12 +111,12 @@ class LazyColumnsTest {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static RecordReader<Long, Pair> open(MemoryFile file, Where condition) throws IOException {
+    private static <R extends Record> RecordReader<Long, R> open(MemoryFile file, Class<R> type, Where condition) throws IOException {
         var slice = new FileSlice("file:/pairs", "", 0, file.length(), file.length(), List.of());
-        return Parquet.rows("in", Pair.class, condition).format().open(file, slice);
+        return Parquet.rows("in", type, condition).format().open(file, slice);
     }
 
-    private static BatchReader first(RecordReader<Long, Pair> reader) throws IOException {
+    private static BatchReader first(RecordReader<Long, ?> reader) throws IOException {
         BatchReader batches = (BatchReader) reader;
         batches.select(BitSet.valueOf(new long[] {3}));
         assertEquals(Column.BATCH_ROWS, batches.nextBatch(new int[Column.BATCH_ROWS]));
