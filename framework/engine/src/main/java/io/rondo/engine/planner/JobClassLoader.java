@@ -1,5 +1,6 @@
 package io.rondo.engine.planner;
 
+import io.rondo.plan.bytecode.LoadedFiles;
 import io.rondo.base.integration.Integrations;
 import io.rondo.engine.legacy.AdaptingClassLoader;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public class JobClassLoader extends AdaptingClassLoader {
             "org/apache/logging/log4j/core/Logger.class");
 
     private final List<String> shared;
+    private final LoadedFiles loadedFiles;
 
     /** Whether the job has SLF4J without a provider, which would discard all. It gets the engine's then. */
     private final boolean unboundSlf4j;
@@ -57,6 +59,7 @@ public class JobClassLoader extends AdaptingClassLoader {
     JobClassLoader(List<URL> jars, ClassLoader engine, List<String> shared) {
         super(jars.toArray(URL[]::new), Integrations.installed().extend(engine));
         this.shared = shared;
+        loadedFiles = LoadedFiles.watch(this); // before anything opens a jar
         unboundSlf4j = findResource("org/slf4j/LoggerFactory.class") != null
                 && findResource(
                                 findResource("org/slf4j/spi/SLF4JServiceProvider.class") == null
@@ -116,6 +119,12 @@ public class JobClassLoader extends AdaptingClassLoader {
                 return supplied;
             }
         }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        loadedFiles.beforeLoading(name);
+        return super.findClass(name);
     }
 
     /** Lets the Avro of this loader work with the classes of jobs. */

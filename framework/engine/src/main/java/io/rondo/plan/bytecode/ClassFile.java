@@ -1,6 +1,12 @@
 package io.rondo.plan.bytecode;
 
-import java.io.File;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.nio.file.Path;
+import java.net.URLConnection;
+import java.net.URLClassLoader;
+import java.net.URL;
+import java.net.URI;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -19,7 +25,8 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The bytecode of a loaded class. It comes from the jar or directory that the class names as its source: a loader that
- * is asked for a resource may answer with another version of it.
+ * is asked for a resource may answer with another version of it. The file counts only if it is {@linkplain LoadedFiles
+ * still the one that was loaded}.
  *
  * <p>A class that was adapted to the present API differs from its file only in its references to that API, whose
  * methods the file names in vain or which are abstract, so that nothing is concluded from them.
@@ -43,30 +50,68 @@ public final class ClassFile {
         this.reader = reader;
     }
 
-    /** Empty for classes of the JDK, for those made at run time, and if the file cannot be read. */
+    /** Empty for classes of the JDK, for those made at run time, and if the file is unreadable or may have changed. */
     public static Optional<ClassFile> of(Class<?> type) {
         return FILES.get(type);
     }
 
+    static String pathOf(String className) {
+        return className.replace('.', '/').concat(".class");
+    }
+
     private static byte[] bytesOf(Class<?> type) throws IOException, URISyntaxException {
         CodeSource source = type.getProtectionDomain().getCodeSource();
-        if (type.isHidden()
-                || source == null
-                || source.getLocation() == null
-                || !source.getLocation().getProtocol().equals("file")) {
+        URL location = type.isHidden() || source == null ? null : source.getLocation();
+        if (location == null) {
             return null;
         }
-        File root = new File(source.getLocation().toURI());
-        String path = type.getName().replace('.', '/').concat(".class");
-        if (root.isDirectory()) {
-            return Files.readAllBytes(new File(root, path).toPath());
+        String path = pathOf(type.getName());
+        Path file;
+        byte[] bytes;
+        if (location.getProtocol().equals("file")) {
+            Path root = Path.of(location.toURI());
+            boolean isDirectory = Files.isDirectory(root);
+            file = isDirectory ? root.resolve(path) : root;
+            bytes = isDirectory ? Files.readAllBytes(file) : fromJar(root, path);
+        } else {
+            Matcher nested = Nested.LOCATION.matcher(location.toString());
+            if (!nested.lookingAt() || !(type.getClassLoader() instanceof URLClassLoader loader)) {
+                return null;
+            }
+            file = Path.of(new URI("file:" + nested.group(1)));
+            bytes = Nested.read(loader, location, path);
         }
-        try (JarFile jar = new JarFile(root, false, ZipFile.OPEN_READ, JarFile.runtimeVersion())) {
+        // Asked last, since the file may change while it is read.
+        return LoadedFiles.isAsLoaded(file, type.getClassLoader()) ? bytes : null;
+    }
+
+    private static byte[] fromJar(Path file, String path) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile(), false, ZipFile.OPEN_READ, JarFile.runtimeVersion())) {
             JarEntry entry = jar.getJarEntry(path);
             if (entry == null) {
                 return null;
             }
             try (InputStream in = jar.getInputStream(entry)) {
+                return in.readAllBytes();
+            }
+        }
+    }
+
+    /** A directory or a jar within a jar, as Spring Boot has them. Only the loader's own URLs can open those. */
+    private static final class Nested {
+        /** Its group is the path of the outer jar. */
+        static final Pattern LOCATION = Pattern.compile("jar:(?:file|nested):(.+?)(?:!/|/!)");
+
+        private Nested() {}
+
+        static byte[] read(URLClassLoader loader, URL location, String path) throws IOException {
+            URL found = loader.findResource(path);
+            if (found == null || !found.toString().startsWith(location.toString())) {
+                return null;
+            }
+            URLConnection connection = found.openConnection();
+            connection.setUseCaches(false); // or the jar would stay open after its loader
+            try (InputStream in = connection.getInputStream()) {
                 return in.readAllBytes();
             }
         }
