@@ -69,4 +69,9 @@ public interface Codec<T> {
     default T decode(byte[] bytes) {
         return read(new ByteInput().reset(bytes, 0, bytes.length));
     }
+
+    /** A copy that shares nothing mutable with a value other than null. It may keep what has no encoding. */
+    default T copy(T value) {
+        return decode(encode(value));
+    }
 }

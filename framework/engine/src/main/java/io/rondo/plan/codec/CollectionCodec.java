@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length
@@ -15,24 +14,26 @@ import java.util.function.Predicate;
  */
 final class CollectionCodec<T> implements Codec<T> {
     private final String name;
+    private final List<Codec<Object>> codecs;
     private final List<Delimited<Object>> elements;
-    private final Predicate<T> sorted;
+    private final boolean sorted;
     private final Function<T, List<?>> toElements;
     private final Function<List<Object>, T> fromElements;
 
     /**
      * @param elements the codec of the elements; two for a map: of keys and of values
-     * @param sorted whether the elements of a collection are sorted by their bytes
+     * @param sorted whether the elements are sorted by their bytes
      * @param toElements lists the elements; for a map, keys and values alternate
      * @param fromElements the reverse of {@code toElements}
      */
     CollectionCodec(
             String name,
             List<Codec<Object>> elements,
-            Predicate<T> sorted,
+            boolean sorted,
             Function<T, List<?>> toElements,
             Function<List<Object>, T> fromElements) {
         this.name = name;
+        this.codecs = elements;
         this.elements = elements.stream().map(Delimited::new).toList();
         this.sorted = sorted;
         this.toElements = toElements;
@@ -43,7 +44,7 @@ final class CollectionCodec<T> implements Codec<T> {
     public void write(T value, ByteOutput out) {
         List<?> all = toElements.apply(value);
         out.writeLength(all.size());
-        if (sorted.test(value)) {
+        if (sorted) {
             writeSorted(all, out);
         } else {
             for (int first = 0; first < all.size(); first += elements.size()) {
@@ -78,6 +79,15 @@ final class CollectionCodec<T> implements Codec<T> {
             for (int i = 0; i < elements.size(); i++) {
                 all.add(elements.get(i).read(in));
             }
+        }
+        return fromElements.apply(all);
+    }
+
+    @Override
+    public T copy(T value) {
+        List<Object> all = new ArrayList<>(toElements.apply(value));
+        for (int i = 0; i < all.size(); i++) {
+            all.set(i, Copies.of(all.get(i), codecs.get(i % codecs.size())));
         }
         return fromElements.apply(all);
     }

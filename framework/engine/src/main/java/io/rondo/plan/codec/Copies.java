@@ -16,7 +16,11 @@ public final class Copies {
             return Copies::detached;
         }
         Codec<Object> codec = Codecs.value(type);
-        return value -> codec.decode(codec.encode(value));
+        return value -> of(value, codec);
+    }
+
+    static Object of(Object value, Codec<Object> codec) {
+        return value == null || ImmutableTypes.isImmutable(value) ? value : codec.copy(value);
     }
 
     /** Whether values of a type may change. */

@@ -18,6 +18,11 @@ record NullableCodec<T>(Codec<T> codec) implements Codec<T> {
     }
 
     @Override
+    public T copy(T value) {
+        return codec.copy(value);
+    }
+
+    @Override
     public boolean ordered() {
         return codec.ordered();
     }

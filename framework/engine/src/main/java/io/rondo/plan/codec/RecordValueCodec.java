@@ -54,6 +54,17 @@ final class RecordValueCodec<T> implements Codec<T> {
         return (T) properties.build(values);
     }
 
+    @SuppressWarnings("unchecked")
+    @Override
+    public T copy(T value) {
+        Object[] values = new Object[parts.size()];
+        for (int i = 0; i < values.length; i++) {
+            Part part = parts.get(i);
+            values[i] = Copies.of(part.property.of(value), part.codec);
+        }
+        return (T) properties.build(values);
+    }
+
     /** A record without components has no bytes. */
     @Override
     public int fixedLength() {

@@ -111,7 +111,7 @@ final class ScalaTypes {
             return new CollectionCodec<>(
                     type.toString(),
                     List.of(elements),
-                    value -> false,
+                    false,
                     value -> {
                         List<Object> all = new ArrayList<>();
                         Object rest = call(iterator, value);

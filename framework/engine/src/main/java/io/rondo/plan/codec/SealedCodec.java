@@ -11,6 +11,14 @@ import java.util.List;
 record SealedCodec<T>(String name, List<Class<?>> types, List<Codec<Object>> codecs) implements Codec<T> {
     @Override
     public void write(T value, ByteOutput out) {
+        int index = indexOf(value);
+        out.ensure(2);
+        out.bytes[out.position++] = (byte) (index >>> 8);
+        out.bytes[out.position++] = (byte) index;
+        codecs.get(index).write(value, out);
+    }
+
+    private int indexOf(T value) {
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         int index = types.indexOf(type);
         if (index < 0) {
@@ -18,10 +26,7 @@ record SealedCodec<T>(String name, List<Class<?>> types, List<Codec<Object>> cod
                     "A value has the " + type + ", which is not among the permitted types of " + name
                             + " but extends one of them. Make the permitted types final.");
         }
-        out.ensure(2);
-        out.bytes[out.position++] = (byte) (index >>> 8);
-        out.bytes[out.position++] = (byte) index;
-        codecs.get(index).write(value, out);
+        return index;
     }
 
     @Override
@@ -30,6 +35,12 @@ record SealedCodec<T>(String name, List<Class<?>> types, List<Codec<Object>> cod
         int index = (in.bytes[in.position] & 0xFF) << 8 | in.bytes[in.position + 1] & 0xFF;
         in.position += 2;
         return (T) codecs.get(index).read(in);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public T copy(T value) {
+        return (T) codecs.get(indexOf(value)).copy(value);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.rondo.plan.codec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,20 +25,10 @@ import java.util.function.Supplier;
 final class StructuredCodecs {
     private static final Map<Class<?>, Supplier<Collection<Object>>> LISTS =
             Map.of(List.class, ArrayList::new, ArrayList.class, ArrayList::new, LinkedList.class, LinkedList::new);
-    private static final Map<Class<?>, Supplier<Collection<Object>>> SETS = Map.of(
-            Set.class, LinkedHashSet::new,
-            HashSet.class, HashSet::new,
-            LinkedHashSet.class, LinkedHashSet::new,
-            SortedSet.class, TreeSet::new,
-            NavigableSet.class, TreeSet::new,
-            TreeSet.class, TreeSet::new);
-    private static final Map<Class<?>, Supplier<Map<Object, Object>>> MAPS = Map.of(
-            Map.class, LinkedHashMap::new,
-            HashMap.class, HashMap::new,
-            LinkedHashMap.class, LinkedHashMap::new,
-            SortedMap.class, TreeMap::new,
-            NavigableMap.class, TreeMap::new,
-            TreeMap.class, TreeMap::new);
+    private static final Set<Class<?>> SETS =
+            Set.of(Set.class, HashSet.class, LinkedHashSet.class, SortedSet.class, NavigableSet.class, TreeSet.class);
+    private static final Set<Class<?>> MAPS =
+            Set.of(Map.class, HashMap.class, LinkedHashMap.class, SortedMap.class, NavigableMap.class, TreeMap.class);
 
     private StructuredCodecs() {}
 
@@ -54,21 +43,11 @@ final class StructuredCodecs {
         if (raw == Optional.class) {
             return optional(type, find);
         } else if (LISTS.containsKey(raw)) {
-            return collection(type, LISTS.get(raw), value -> false, find);
-        } else if (SETS.containsKey(raw)) {
-            return collection(type, SETS.get(raw), value -> key || !isOrdered(value), find);
-        } else if (MAPS.containsKey(raw)) {
-            return map(type, MAPS.get(raw), key, find);
+            return list(type, LISTS.get(raw), find);
+        } else if (SETS.contains(raw) || MAPS.contains(raw)) {
+            return new SetOrMapCodec(type, key, elements(type, SETS.contains(raw) ? 1 : 2, find));
         }
         return raw.isSealed() ? sealed(type, find) : ScalaTypes.container(type, key, find);
-    }
-
-    /** Whether the collection keeps its elements in a defined order. */
-    private static boolean isOrdered(Object collection) {
-        return collection instanceof LinkedHashSet
-                || collection instanceof SortedSet
-                || collection instanceof LinkedHashMap
-                || collection instanceof SortedMap;
     }
 
     private static List<Codec<Object>> elements(DataType type, int count, Function<DataType, Codec<Object>> find) {
@@ -84,23 +63,20 @@ final class StructuredCodecs {
         return new CollectionCodec<>(
                 type.toString(),
                 elements(type, 1, find),
-                value -> false,
+                false,
                 value -> value.map(List::of).orElse(List.of()),
                 all -> all.isEmpty() ? Optional.empty() : Optional.of(all.get(0)));
     }
 
-    private static Codec<Collection<Object>> collection(
-            DataType type,
-            Supplier<Collection<Object>> empty,
-            java.util.function.Predicate<Collection<Object>> sorted,
-            Function<DataType, Codec<Object>> find) {
+    private static Codec<Collection<Object>> list(
+            DataType type, Supplier<Collection<Object>> empty, Function<DataType, Codec<Object>> find) {
         return new CollectionCodec<>(
                 type.toString(),
                 elements(type, 1, find),
-                sorted,
+                false,
                 value -> {
-                    if (SortedSet.class.isAssignableFrom(type.type())) {
-                        requireNaturalOrder(type, ((SortedSet<?>) value).comparator());
+                    if (CollectionKind.overridesRules(value.getClass())) {
+                        throw SetOrMapCodec.ownRules(type, value);
                     }
                     return new ArrayList<>(value);
                 },
@@ -109,41 +85,6 @@ final class StructuredCodecs {
                     result.addAll(all);
                     return result;
                 });
-    }
-
-    private static Codec<Map<Object, Object>> map(
-            DataType type, Supplier<Map<Object, Object>> empty, boolean key, Function<DataType, Codec<Object>> find) {
-        return new CollectionCodec<>(
-                type.toString(),
-                elements(type, 2, find),
-                value -> key || !isOrdered(value),
-                value -> {
-                    if (SortedMap.class.isAssignableFrom(type.type())) {
-                        requireNaturalOrder(type, ((SortedMap<?, ?>) value).comparator());
-                    }
-                    List<Object> all = new ArrayList<>(2 * value.size());
-                    value.forEach((name, content) -> {
-                        all.add(name);
-                        all.add(content);
-                    });
-                    return all;
-                },
-                all -> {
-                    Map<Object, Object> result = empty.get();
-                    for (int i = 0; i < all.size(); i += 2) {
-                        result.put(all.get(i), all.get(i + 1));
-                    }
-                    return result;
-                });
-    }
-
-    /** A comparator has no encoding, so the collection would be read back in another order. */
-    private static void requireNaturalOrder(DataType type, Comparator<?> comparator) {
-        if (comparator != null && comparator != Comparator.naturalOrder()) {
-            throw new IllegalArgumentException(
-                    "A " + type + " with a comparator of its own cannot be sent. Send a list,"
-                            + " or declare the type as Set or Map, which keep the order of their elements.");
-        }
     }
 
     private static Codec<Object> sealed(DataType type, Function<DataType, Codec<Object>> find) {

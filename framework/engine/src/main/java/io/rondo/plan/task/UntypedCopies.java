@@ -1,5 +1,13 @@
 package io.rondo.plan.task;
 
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.IdentityHashMap;
+import java.util.EnumSet;
+import java.util.EnumMap;
+import java.util.PriorityQueue;
+import java.util.ArrayDeque;
+import static java.util.Map.entry;
 import io.rondo.plan.codec.Copies;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
@@ -17,28 +25,26 @@ import java.util.function.UnaryOperator;
 
 /**
  * Copies values that have no codec, such as the list that a lambda returns. It knows arrays, views and the JDK's usual
- * mutable collections, within each other too. Any other object, a set's elements and a map's keys stay shared.
+ * mutable collections, within each other too. Any other object, the elements of sets and queues, and a map's keys stay shared.
  */
 final class UntypedCopies {
-    private static final Map<Class<?>, UnaryOperator<Object>> SHALLOW = Map.of(
-            ArrayList.class,
-            list -> ((ArrayList<?>) list).clone(),
-            LinkedList.class,
-            list -> ((LinkedList<?>) list).clone(),
-            Arrays.asList().getClass(),
-            list -> Arrays.asList(((List<?>) list).toArray()),
-            HashSet.class,
-            set -> ((HashSet<?>) set).clone(),
-            LinkedHashSet.class,
-            set -> ((HashSet<?>) set).clone(),
-            TreeSet.class,
-            set -> ((TreeSet<?>) set).clone(),
-            HashMap.class,
-            map -> ((HashMap<?, ?>) map).clone(),
-            LinkedHashMap.class,
-            map -> ((HashMap<?, ?>) map).clone(),
-            TreeMap.class,
-            map -> ((TreeMap<?, ?>) map).clone());
+    /** A clone keeps the comparator or the order of its original. */
+    private static final Map<Class<?>, UnaryOperator<Object>> SHALLOW = Map.ofEntries(
+            entry(ArrayList.class, list -> ((ArrayList<?>) list).clone()),
+            entry(LinkedList.class, list -> ((LinkedList<?>) list).clone()),
+            entry(Arrays.asList().getClass(), list -> Arrays.asList(((List<?>) list).toArray())),
+            entry(ArrayDeque.class, queue -> ((ArrayDeque<?>) queue).clone()),
+            entry(PriorityQueue.class, queue -> new PriorityQueue<>((PriorityQueue<?>) queue)),
+            entry(HashSet.class, set -> ((HashSet<?>) set).clone()),
+            entry(LinkedHashSet.class, set -> ((HashSet<?>) set).clone()),
+            entry(TreeSet.class, set -> ((TreeSet<?>) set).clone()),
+            entry(ConcurrentSkipListSet.class, set -> ((ConcurrentSkipListSet<?>) set).clone()),
+            entry(HashMap.class, map -> ((HashMap<?, ?>) map).clone()),
+            entry(LinkedHashMap.class, map -> ((HashMap<?, ?>) map).clone()),
+            entry(TreeMap.class, map -> ((TreeMap<?, ?>) map).clone()),
+            entry(EnumMap.class, map -> ((EnumMap<?, ?>) map).clone()),
+            entry(IdentityHashMap.class, map -> ((IdentityHashMap<?, ?>) map).clone()),
+            entry(ConcurrentSkipListMap.class, map -> ((ConcurrentSkipListMap<?, ?>) map).clone()));
 
     private UntypedCopies() {}
 
@@ -46,6 +52,8 @@ final class UntypedCopies {
     static Object of(Object value) {
         if (value == null) {
             return null;
+        } else if (value instanceof EnumSet<?> constants) {
+            return constants.clone();
         }
         UnaryOperator<Object> shallow = SHALLOW.get(value.getClass());
         if (shallow == null) {

@@ -310,8 +310,9 @@ class TypesTest {
         Codec<Object> sets = Codecs.value(new DataType(SortedSet.class, List.of(text)));
         Codec<Object> maps = Codecs.value(new DataType(TreeMap.class, List.of(text, text)));
         assertEquals(new TreeSet<>(List.of("b", "a")), decode(sets, encode(sets, new TreeSet<>(List.of("b", "a")))));
-        assertThrows(IllegalArgumentException.class, () -> encode(sets, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
-        assertThrows(IllegalArgumentException.class, () -> encode(maps, new TreeMap<>(Comparator.reverseOrder())));
+        Comparator<String> byLength = Comparator.comparing(String::length);
+        assertThrows(IllegalArgumentException.class, () -> encode(sets, new TreeSet<>(byLength)));
+        assertThrows(IllegalArgumentException.class, () -> encode(maps, new TreeMap<>(byLength)));
         Codec<Object> plain = Codecs.value(new DataType(Set.class, List.of(text)));
         SortedSet<String> descending = new TreeSet<>(Comparator.reverseOrder());
         descending.addAll(List.of("a", "b"));
