@@ -1,8 +1,8 @@
 package io.rondo.engine.planner;
 
-import io.rondo.plan.bytecode.LoadedFiles;
 import io.rondo.base.integration.Integrations;
 import io.rondo.engine.legacy.AdaptingClassLoader;
+import io.rondo.plan.bytecode.LoadedFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.sql.Driver;

@@ -39,7 +39,8 @@ enum CollectionKind {
             "com.google.common.collect.NaturalOrdering",
             "kotlin.comparisons.NaturalOrderComparator");
 
-    private static final Set<String> RULES = Set.of("add", "contains", "containsKey", "get", "put", "removeEldestEntry");
+    private static final Set<String> RULES =
+            Set.of("add", "contains", "containsKey", "get", "put", "removeEldestEntry");
 
     private static final ClassValue<Boolean> OVERRIDES_RULES = new ClassValue<>() {
         @Override

@@ -72,15 +72,21 @@ final class SetOrMapCodec implements Codec<Object> {
         if (kind == CollectionKind.OWN_RULES) {
             throw ownRules(type, value);
         } else if (kind == CollectionKind.IDENTITY) {
-            throw refusal(value, "cannot leave its task, since it finds its keys by their identity. Copy it into a "
-                    + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
+            throw refusal(
+                    value,
+                    "cannot leave its task, since it finds its keys by their identity. Copy it into a "
+                            + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
         } else if (key && (kind == CollectionKind.OWN_COMPARATOR || isLostInKey(kind))) {
-            throw refusal(value, "cannot be part of a key, since keys are compared without its comparator. Use a list,"
-                    + " or the natural order of elements that are normalised first.");
+            throw refusal(
+                    value,
+                    "cannot be part of a key, since keys are compared without its comparator. Use a list,"
+                            + " or the natural order of elements that are normalised first.");
         } else if (kind == CollectionKind.OWN_COMPARATOR) {
-            throw refusal(value, "cannot leave its task, since its comparator has no encoding. Use the natural order,"
-                    + " Comparator.reverseOrder() or String.CASE_INSENSITIVE_ORDER. If only the present order matters,"
-                    + " copy it into a " + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
+            throw refusal(
+                    value,
+                    "cannot leave its task, since its comparator has no encoding. Use the natural order,"
+                            + " Comparator.reverseOrder() or String.CASE_INSENSITIVE_ORDER. If only the present order matters,"
+                            + " copy it into a " + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
         }
     }
 
@@ -96,13 +102,17 @@ final class SetOrMapCodec implements Codec<Object> {
     }
 
     private static IllegalArgumentException refusal(DataType declared, Object value, String why) {
-        return new IllegalArgumentException("A " + value.getClass().getName() + ", declared as " + declared + ", " + why);
+        return new IllegalArgumentException(
+                "A " + value.getClass().getName() + ", declared as " + declared + ", " + why);
     }
 
     static IllegalArgumentException ownRules(DataType declared, Object value) {
-        return refusal(declared, value, "cannot be copied or leave its task, since its class has rules of its own for what it"
-                + " holds or finds. Copy it into one of Java's collections, such as a TreeMap with"
-                + " String.CASE_INSENSITIVE_ORDER.");
+        return refusal(
+                declared,
+                value,
+                "cannot be copied or leave its task, since its class has rules of its own for what it"
+                        + " holds or finds. Copy it into one of Java's collections, such as a TreeMap with"
+                        + " String.CASE_INSENSITIVE_ORDER.");
     }
 
     /** For a map, keys and values alternate. */
@@ -140,7 +150,9 @@ final class SetOrMapCodec implements Codec<Object> {
             }
         }
         return build(
-                kind, kind == CollectionKind.OWN_COMPARATOR ? CollectionKind.comparatorOf(value) : kind.comparator(), all);
+                kind,
+                kind == CollectionKind.OWN_COMPARATOR ? CollectionKind.comparatorOf(value) : kind.comparator(),
+                all);
     }
 
     @SuppressWarnings("unchecked")

@@ -1,26 +1,27 @@
 package io.rondo.plan.task;
 
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.IdentityHashMap;
-import java.util.EnumSet;
-import java.util.EnumMap;
-import java.util.PriorityQueue;
-import java.util.ArrayDeque;
 import static java.util.Map.entry;
+
 import io.rondo.plan.codec.Copies;
 import java.lang.reflect.Array;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.UnaryOperator;
 
 /**

@@ -73,7 +73,8 @@ class ReplacedCodeTest {
 
     private static String analysed(Class<?> type) {
         return ClassFile.of(type)
-                .map(file -> file.method("name", "()Ljava/lang/String;").instructions.getFirst())
+                .map(file ->
+                        file.method("name", "()Ljava/lang/String;").instructions.getFirst())
                 .map(first -> (String) ((LdcInsnNode) first).cst)
                 .orElse(NOTHING);
     }
@@ -109,7 +110,8 @@ class ReplacedCodeTest {
 
     @Test
     void aFileThatIsYoungerThanTheJvmSaysNothingOfAnotherLoadersClass() throws Exception {
-        try (var loader = new URLClassLoader(new URL[] {compile(directory, 1).toUri().toURL()})) {
+        try (var loader =
+                new URLClassLoader(new URL[] {compile(directory, 1).toUri().toURL()})) {
             Class<?> old = loader.loadClass(NAME);
             compile(directory, 2);
             assertEquals(NOTHING, analysed(old));

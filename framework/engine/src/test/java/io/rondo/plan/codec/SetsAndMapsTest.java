@@ -223,8 +223,8 @@ class SetsAndMapsTest {
     void theBytesOfEarlierReleasesAreReadAndWritten() {
         Codec<Concrete> codec = Codecs.value(Concrete.class);
         var value = new Concrete(filled(new HashMap<>()), filledSet(new HashSet<>()), filledSet(new TreeSet<>()));
-        String stored = "1a060261058000000103626205800000020443636305800000030b030261"
- + "036262044363630b03044363630261036262";
+        String stored =
+                "1a060261058000000103626205800000020443636305800000030b030261" + "036262044363630b03044363630261036262";
         assertEquals(value, codec.decode(HexFormat.of().parseHex(stored)));
         assertEquals(stored, HexFormat.of().formatHex(codec.encode(value)));
     }

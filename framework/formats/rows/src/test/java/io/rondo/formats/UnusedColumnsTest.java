@@ -70,8 +70,8 @@ class UnusedColumnsTest {
             String weekday,
             String note) {}
 
-    private static final List<String> USUAL =
-            List.of("12", "7", "-3", "2.5", "0.25", "10.50", "true", "2024-01-31", "2024-01-31T12:00:00Z", "MONDAY", "a");
+    private static final List<String> USUAL = List.of(
+            "12", "7", "-3", "2.5", "0.25", "10.50", "true", "2024-01-31", "2024-01-31T12:00:00Z", "MONDAY", "a");
 
     private static final List<String> ODD = Arrays.asList(
             null,
@@ -194,7 +194,7 @@ class UnusedColumnsTest {
             Point point,
             PrimitivePoint primitivePoint,
             PositivePoint positivePoint,
-            
+
             List<Long> longs,
             List<Integer> integers,
             long[] array,
@@ -219,9 +219,12 @@ class UnusedColumnsTest {
             var file = MemoryFile.of(format.output(), Stored.class, rows);
             for (RowType.Field column : stored.fields()) {
                 for (RowType.Field wanted : RowType.of(Wanted.class).fields()) {
-                    var type = RowType.untyped(List.of(new RowType.Field(column.name(), "value", wanted.type(), false)));
+                    var type =
+                            RowType.untyped(List.of(new RowType.Field(column.name(), "value", wanted.type(), false)));
                     failsAlike(
-                            file, format == Format.AVRO ? new AvroInput<>(type) : new ParquetInput<>(type, Where.ALL), 0);
+                            file,
+                            format == Format.AVRO ? new AvroInput<>(type) : new ParquetInput<>(type, Where.ALL),
+                            0);
                 }
             }
         }
@@ -233,7 +236,9 @@ class UnusedColumnsTest {
         byte[] bytes = MemoryFile.of(format.output(), Point.class, List.of(new Point(1L))).bytes;
         for (String value : List.of("1", "one", "__HIVE_DEFAULT_PARTITION__")) {
             var file = new MemoryFile("y=" + value + "/part", bytes);
-            assertEquals(!value.equals("1"), failsAlike(file, format.input(WiderPoint.class).format(), 1));
+            assertEquals(
+                    !value.equals("1"),
+                    failsAlike(file, format.input(WiderPoint.class).format(), 1));
         }
     }
 
@@ -291,7 +296,9 @@ class UnusedColumnsTest {
             for (int count = batches.nextBatch(rows); count >= 0; count = batches.nextBatch(rows)) {
                 int[] left = Arrays.copyOf(rows, count);
                 for (int component : used.stream().toArray()) {
-                    left = IntStream.of(left).filter(row -> random.nextBoolean()).toArray();
+                    left = IntStream.of(left)
+                            .filter(row -> random.nextBoolean())
+                            .toArray();
                     batches.column(component, left, left.length);
                 }
             }

@@ -51,8 +51,6 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     /** The fields that were decoded to check the batch. */
     private final BitSet checked = new BitSet();
 
-    
-
     /** The rows of the batch as the caller has got them. */
     private int[] listed;
 
@@ -156,7 +154,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private int endAtFirstBad(int[] rows, int count) {
         int left = endAt(problems.takeFirst(), rows, count);
         checked.clear();
-        for (int field = 0; field < primitive.length && left > 0 ; field++) {
+        for (int field = 0; field < primitive.length && left > 0; field++) {
             if (batches.mayBeBad(field)) {
                 left = endAt(firstBad(field, rows, left), rows, left);
                 checked.set(field);

@@ -1,12 +1,12 @@
 package io.rondo.formats.parquet;
 
-import java.util.ArrayList;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.plan.batch.Column;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
@@ -43,7 +43,7 @@ final class AssembledColumn extends RecordMaterializer<Object> implements Column
                 assembled -> value = assembled,
                 bad -> problem = problem != null ? problem : bad,
                 bytes -> valueBytes += bytes,
- risks);
+                risks);
         columns = new ColumnIOFactory(footer.createdBy)
                 .getColumnIO(
                         new MessageType("row", projection.schema().asGroupType().getFields()));

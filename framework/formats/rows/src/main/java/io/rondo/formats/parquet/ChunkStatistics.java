@@ -1,11 +1,11 @@
 package io.rondo.formats.parquet;
 
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import static io.rondo.formats.parquet.ThriftReader.END;
 
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.apache.parquet.CorruptStatistics;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;

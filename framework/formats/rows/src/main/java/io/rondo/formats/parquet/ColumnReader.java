@@ -1,7 +1,7 @@
 package io.rondo.formats.parquet;
 
-import java.util.List;
 import io.rondo.plan.batch.Column;
+import java.util.List;
 
 /** Reads the values of one component from row groups. It touches the file only when rows are asked for. */
 interface ColumnReader {

@@ -1,8 +1,5 @@
 package io.rondo.formats.parquet;
 
-import org.apache.parquet.format.FieldRepetitionType;
-import java.time.Duration;
-import java.io.IOException;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
@@ -13,6 +10,9 @@ import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.RecordLimit;
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
 
 /**

@@ -1,12 +1,12 @@
 package io.rondo.formats.parquet;
 
-import java.util.List;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.BadRow;
 import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.PageType;

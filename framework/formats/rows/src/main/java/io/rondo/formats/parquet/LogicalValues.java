@@ -1,7 +1,5 @@
 package io.rondo.formats.parquet;
 
-import java.util.UUID;
-import java.time.LocalDateTime;
 import io.rondo.formats.file.Intervals;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
@@ -13,8 +11,10 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.UUID;
 import org.apache.parquet.format.Type;
 
 /** Gives the numbers and bytes of a column the meaning that its logical type says. */

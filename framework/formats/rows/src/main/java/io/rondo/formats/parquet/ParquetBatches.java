@@ -214,7 +214,7 @@ final class ParquetBatches implements SliceBatches {
                 List<ByteRange> chunks = new ArrayList<>();
                 for (int field = 0; field < readers.length; field++) {
                     if (readers[field] != null && (used.get(field) || found[number].get(field))) {
- addChunks(each, stored[field], chunks);
+                        addChunks(each, stored[field], chunks);
                     }
                 }
                 file.willRead(chunks);
@@ -227,7 +227,10 @@ final class ParquetBatches implements SliceBatches {
         BitSet fields = new BitSet();
         for (int field = 0; field < readers.length; field++) {
             if (readers[field] == null) {
-                fields.set(field, absent[field] == null && !type.fields().get(field).type().nullable());
+                fields.set(
+                        field,
+                        absent[field] == null
+                                && !type.fields().get(field).type().nullable());
                 continue;
             }
             for (Risk risk : readers[field].risks()) {

@@ -61,7 +61,7 @@ record Projection(Type schema, Converter converter) {
             Consumer<Object> target,
             Consumer<BadValue> problems,
             LongUnaryOperator rowBytes,
- List<Risk> risks) {
+            List<Risk> risks) {
         List<Runnable> atEnd = new ArrayList<>();
         Projection column = field(stored, type, new Place(stored.name, problems, rowBytes, risks), target, atEnd);
         return group(stored, List.of(column), () -> {}, () -> atEnd.forEach(Runnable::run));
@@ -78,7 +78,8 @@ record Projection(Type schema, Converter converter) {
                         place.path(),
                         (row, bad) -> place.problems().accept(bad));
                 place.risks().add(conversion);
-                return new Projection(primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
+                return new Projection(
+                        primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
             }
             BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());
             if (stored.repetition != FieldRepetitionType.OPTIONAL) {

@@ -1,8 +1,7 @@
 package io.rondo.formats.row;
 
-import java.util.stream.IntStream;
-import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.api.IllegalPlan;
+import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.plan.codec.DataType;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The columns of a record class. A reader finds its columns with {@link #positionsIn}, converts their values with

@@ -111,7 +111,8 @@ class LazyColumnsTest {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static <R extends Record> RecordReader<Long, R> open(MemoryFile file, Class<R> type, Where condition) throws IOException {
+    private static <R extends Record> RecordReader<Long, R> open(MemoryFile file, Class<R> type, Where condition)
+            throws IOException {
         var slice = new FileSlice("file:/pairs", "", 0, file.length(), file.length(), List.of());
         return Parquet.rows("in", type, condition).format().open(file, slice);
     }
