@@ -17,6 +17,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.iceberg.TableReadingTest.Item;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.minicluster.MiniCluster;
+import io.rondo.minicluster.TestJobFailed;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import io.rondo.plan.CountedWarnings;
 import java.io.IOException;
@@ -38,7 +39,9 @@ class TableJobsTest {
     @TempDir
     Path directory;
 
-    /** Has names that are no numbers. */
+    record Named(long id, String name) {}
+
+    /** The table has names that are no numbers. */
     record Numbered(long id, int name) {}
 
     static final class Ids implements Program {
@@ -46,7 +49,11 @@ class TableJobsTest {
         public void define(Plan plan, Args args) {
             IcebergTable table =
                     new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
-            plan.read(table.read(Numbered.class)).map(Numbered::id).write(Text.values(args.get(2)));
+            if (args.get(3).equals("numbered")) {
+                plan.read(table.read(Numbered.class)).map(Numbered::id).write(Text.values(args.get(2)));
+            } else {
+                plan.read(table.read(Named.class)).map(Named::id).write(Text.values(args.get(2)));
+            }
         }
     }
 
@@ -73,7 +80,7 @@ class TableJobsTest {
     }
 
     @Test
-    void batchesHaveOnlyTheUsedColumnsOfATableInTheStore(MiniCluster cluster) throws Exception {
+    void batchesCheckTheUnusedColumnsOfATableInTheStore(MiniCluster cluster) throws Exception {
         TestCatalog address = new TestCatalog(TestCatalog.sqlite(directory).uri(), "rondo:/" + directory.getFileName());
         try (OpenCatalog catalog = address.open(cluster.storages()::of)) {
             Table table = catalog.catalog().createTable(NAME, ITEMS);
@@ -86,7 +93,12 @@ class TableJobsTest {
                     .commit();
         }
         Path out = directory.resolve("out");
-        cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri())
+        TestJob unfit = TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "numbered")
+                .setting("rondo.batch-threshold", 0);
+        String message =
+                assertThrows(TestJobFailed.class, () -> cluster.run(unfit)).getMessage();
+        assertTrue(message.contains("in column name, \"n0\" cannot be read as int"), message);
+        cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "named")
                 .setting("rondo.batch-threshold", 0)
                 .setting("rondo.split-size", "16k"));
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 2999L), ids(out));
