@@ -18,6 +18,14 @@ final class EngineLoader extends URLClassLoader {
 
     private EngineLoader(URL jar) {
         super(new URL[] {jar}, withDrivers(jar, EngineLoader.class.getClassLoader()));
+        // Spark fetches the jar after its JVM has started, and the analysis of bytecode would take it for replaced.
+        try {
+            loadClass("io.rondo.plan.bytecode.LoadedFiles")
+                    .getMethod("watch", URLClassLoader.class)
+                    .invoke(null, this);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Rondo's jar lacks its engine: " + jar, e);
+        }
     }
 
     /** The JDBC drivers in this jar come last, so that they replace none that a user has given to Spark. */

@@ -28,6 +28,10 @@ public record StepDescription(
         runs = requireNonNullElse(runs, "");
     }
 
+    public StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line) {
+        this(verb, names, moreNames, note, file, line, "");
+    }
+
     /** Such as {@code read data/orders.csv and 2 more}, or {@code join (broadcast)}. */
     public String text() {
         return withNames(names, moreNames) + (note.isEmpty() ? "" : " (" + note + ")");
