@@ -13,11 +13,16 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.testing.graph.Expected;
+import io.rondo.testing.graph.Habit;
 import io.rondo.testing.graph.RandomGraph;
-import java.io.IOException;
+import io.rondo.testing.graph.RandomGraph.Scale;
+import io.rondo.testing.graph.Trial;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +38,7 @@ class KilledGraphsTest {
     Path directory;
 
     @Test
-    void resultsAndCountersAreExactWhateverIsKilled() throws IOException {
+    void resultsAndCountersAreExactWhateverIsKilled() throws Exception {
         try (FaultCluster cluster = new FaultCluster(directory.resolve("cluster"))) {
             for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.programs", 2); seed++) {
                 run(seed, cluster);
@@ -41,13 +46,16 @@ class KilledGraphsTest {
         }
     }
 
-    private void run(long seed, FaultCluster cluster) throws IOException {
-        RandomGraph graph = new RandomGraph(seed);
+    private void run(long seed, FaultCluster cluster) throws Exception {
+        RandomGraph graph = new RandomGraph(seed, EnumSet.of(Habit.NULLS, Habit.ODD_DOUBLES, Habit.DECIMAL_SCALES));
         Path in = directory.resolve(seed + "/in");
         Path out = directory.resolve(seed + "/out");
-        graph.writeInputs(in);
+        Optional<Expected> expected = graph.prepare(in, Scale.ONE_BATCH);
+        if (expected.isEmpty()) {
+            return;
+        }
         JobSubmission submission =
-                prepare(cluster, List.of(String.valueOf(seed), in.toString(), out.toString()), graph.settings());
+                prepare(cluster, graph.arguments(in, out), Trial.settings(graph, Scale.ONE_BATCH, 0));
         // The first attempts reserve the outputs. If stages are skipped, the last ones of the commit may be hit.
         int outputs = submission.outputs().size();
         int certain = submission.stages().stream()
@@ -70,7 +78,7 @@ class KilledGraphsTest {
         JobStatus end = cluster.jobs.await(cluster.jobs.submit(submission), status -> {});
         assertEquals(JobState.SUCCEEDED, end.state(), () -> graph + ": " + end.failure());
         FaultCluster.until("the daemons were killed", trap::sprung);
-        graph.check(out, end.counters());
+        assertEquals(Optional.empty(), expected.get().difference(Expected.Found.in(out, end.counters()), out), graph::toString);
         cluster.heal();
     }
 

@@ -3,188 +3,172 @@ package io.rondo.testing.graph;
 import io.rondo.api.Args;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
-import io.rondo.api.KeyValue;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.rondo.testing.graph.Interpreter.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 
-/**
- * A random graph of steps on random data, made from a seed. A test writes its inputs, runs {@link Job} on any engine,
- * and has the results checked against a computation on lists.
- */
+/** A random program with its inputs, made from a seed. {@link Trial} runs it on any engine, and checks the results. */
 public final class RandomGraph {
-    private static final int MAX_STEPS = 8;
-
     private final long seed;
-    private final int inputs;
-    private final List<Node> nodes = new ArrayList<>();
-    /** The datasets that are written. The inputs are the first datasets, and the nodes' results follow. */
-    private final List<Integer> written = new ArrayList<>();
+    private final Set<Habit> allowed;
+    private final Set<Habit> habits = EnumSet.noneOf(Habit.class);
+    private final List<RandomInput> inputs = new ArrayList<>();
 
-    private final Map<String, String> settings;
+    /** The sizes of inputs. A batch has 1,024 rows. */
+    public enum Scale {
+        FEW_ROWS(0, 13),
+        ONE_BATCH(1_022, 1_028),
+        SEVERAL_BATCHES(2_100, 3_300);
 
-    private record Node(RandomStep step, int rows, int others, int parameter) {}
+        private final int from;
+        private final int to;
 
-    /**
-     * Takes the seed, the directory of the inputs, and the directory for the outputs, which are named by their number.
-     */
+        Scale(int from, int to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        int rows(SplittableRandom random) {
+            return random.nextInt(from, to);
+        }
+    }
+
+    /** Takes what {@link #arguments} gives. */
     public static final class Job implements Program {
         @Override
-        public void define(Plan plan, Args args) {
-            new RandomGraph(args.number(0)).define(plan, args.get(1), args.get(2));
+        public void define(Plan plan, Args args) throws Exception {
+            new RandomGraph(args.number(0), Habit.parse(args.get(1))).define(plan, args.get(2), args.get(3));
         }
     }
 
-    public RandomGraph(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    private static final class PlainCounter implements Counter {
+        private long value;
+
+        @Override
+        public void add(long amount) {
+            value += amount;
+        }
+
+        @Override
+        public long value() {
+            return value;
+        }
+    }
+
+    /** @param allowed the program gets about three of them, and a single one always */
+    public RandomGraph(long seed, Set<Habit> allowed) {
         this.seed = seed;
-        this.inputs = 1 + random.nextInt(3);
-        this.settings = Map.of(
-                "rondo.split-size",
-                "1",
-                "rondo.reducers",
-                String.valueOf(1 + random.nextInt(3)),
-                "rondo.broadcast-limit",
-                List.of("0", "1", "1k", "1m").get(random.nextInt(4)));
-        BitSet taken = new BitSet();
-        int all = inputs + 1 + random.nextInt(MAX_STEPS);
-        for (int datasets = inputs; datasets < all; datasets++) {
-            RandomStep step = RandomStep.values()[random.nextInt(RandomStep.values().length)];
-            int rows = random.nextInt(3) > 0 ? datasets - 1 : random.nextInt(datasets);
-            int others = step.takesTwo() ? random.nextInt(datasets) : rows;
-            nodes.add(new Node(step, rows, others, 1 + random.nextInt(4)));
-            taken.set(rows);
-            taken.set(others);
+        this.allowed = allowed;
+        SplittableRandom random = new SplittableRandom(seed).split();
+        for (Habit habit : allowed) {
+            // A refused program shows nothing about its other steps.
+            if (random.nextInt(allowed.size()) < (habit.mayBeRefused() ? 1 : 3)) {
+                habits.add(habit);
+            }
         }
-        IntStream.range(0, all)
-                .filter(dataset -> !taken.get(dataset) || random.nextInt(6) == 0)
-                .forEach(written::add);
-    }
-
-    /** The settings to run it with. */
-    public Map<String, String> settings() {
-        return settings;
-    }
-
-    private void define(Plan plan, String from, String to) {
-        Counter seen = plan.counter("random", "seen");
-        List<Dataset<String, Long>> datasets = new ArrayList<>();
-        for (int input = 0; input < inputs; input++) {
-            datasets.add(plan.read(KeyValue.text(from + "/" + input)).map(Long::valueOf));
-        }
-        for (Node node : nodes) {
-            datasets.add(node.step.apply(datasets.get(node.rows), datasets.get(node.others), node.parameter, seen));
-        }
-        for (int output = 0; output < written.size(); output++) {
-            datasets.get(written.get(output)).write(Text.table(to + "/" + output));
+        for (int number = 0, count = 1 + random.nextInt(3); number < count; number++) {
+            RandomInput.Format format = RandomInput.Format.values()[random.nextInt(3)];
+            inputs.add(new RandomInput(seed, number, format, number < count - 1 && random.nextBoolean(), habits));
         }
     }
 
-    private List<Row> input(int input) {
-        SplittableRandom random = new SplittableRandom(31 * seed + input);
-        int keys = 1 + random.nextInt(4);
-        int count = random.nextInt(10) == 0 ? 0 : random.nextInt(300);
-        return Stream.generate(() -> new Row(RandomStep.keyOf(random.nextInt(1_000), keys), random.nextInt(1_000)))
-                .limit(count)
-                .toList();
+    /** @param out gets a directory for each output, named by its number */
+    public List<String> arguments(Path in, Path out) {
+        return List.of(String.valueOf(seed), Habit.names(allowed), in.toString(), out.toString());
     }
 
-    /** Writes the inputs into a directory, as files of a hundred lines. */
-    public void writeInputs(Path directory) throws IOException {
-        for (int input = 0; input < inputs; input++) {
-            Path files = Files.createDirectories(directory.resolve(String.valueOf(input)));
-            List<String> lines = input(input).stream()
-                    .map(row -> row.key() + "\t" + row.value())
-                    .toList();
-            for (int from = 0; from < lines.size(); from += 100) {
-                Files.write(files.resolve("lines-" + from), lines.subList(from, Math.min(lines.size(), from + 100)));
+    /** A file beside the outputs' directory, to which steps append. */
+    static Path effects(Path out) {
+        return Path.of(out + ".effects").toAbsolutePath();
+    }
+
+    @SuppressWarnings("unchecked")
+    private void define(Plan plan, String in, String out) throws ReflectiveOperationException {
+        plan.speculation(!habits.contains(Habit.EFFECT_BEFORE_SORT));
+        List<Dataset<Object, Object>> datasets = new ArrayList<>();
+        int outputs = 0;
+        for (Step step : Drawing.steps(seed, inputs, habits, plan.counter("random", "seen"), effects(Path.of(out)))) {
+            var dataset = (Dataset<Object, Object>)
+                    (step.kind == Step.Kind.READ
+                            ? plan.read(inputs.get(step.n).declare(in))
+                            : Declaration.of(
+                                    step,
+                                    datasets.get(step.input.id),
+                                    step.other == null ? null : datasets.get(step.other.id)));
+            datasets.add(dataset);
+            if (step.written) {
+                String path = out + "/" + outputs++;
+                dataset.write(step.hasKey() ? Text.table(path) : Text.values(path));
             }
         }
     }
 
     /**
-     * Throws an AssertionError unless a run has left the right results.
+     * Writes the inputs into a directory, and has the oracle compute the results.
      *
-     * @param outputs gives the text of an output's part files, in the order of their names
+     * @return empty if a join gives too many records at this size
      */
-    public void check(IntFunction<String> outputs, Map<String, Long> counters) {
-        List<List<Row>> datasets =
-                new ArrayList<>(IntStream.range(0, inputs).mapToObj(this::input).toList());
-        long seen = 0;
-        for (Node node : nodes) {
-            seen += node.step == RandomStep.MAP ? datasets.get(node.rows).size() : 0;
-            datasets.add(node.step.apply(datasets.get(node.rows), datasets.get(node.others), node.parameter));
-        }
-        require("the counter", seen, counters.getOrDefault("random.seen", 0L));
-        for (int output = 0; output < written.size(); output++) {
-            int dataset = written.get(output);
-            List<Row> found = outputs.apply(output)
-                    .lines()
-                    .map(line -> line.split("\t", 2))
-                    .map(fields -> new Row(fields[0], Long.parseLong(fields[1])))
-                    .toList();
-            require("dataset " + dataset, Row.groups(datasets.get(dataset)), Row.groups(found));
-            require(
-                    "the order of dataset " + dataset,
-                    found.stream().sorted(order(dataset)).toList(),
-                    found);
-        }
-    }
-
-    /** The same for outputs in a local directory. */
-    public void check(Path directory, Map<String, Long> counters) {
-        check(output -> text(directory.resolve(String.valueOf(output))), counters);
-    }
-
-    private static String text(Path output) {
-        StringBuilder text = new StringBuilder();
-        try (Stream<Path> files = Files.list(output)) {
-            for (Path file : files.sorted().toList()) {
-                text.append(file.getFileName().toString().startsWith("part-") ? Files.readString(file) : "");
+    public Optional<Expected> prepare(Path in, Scale scale) throws Exception {
+        Counter seen = new PlainCounter();
+        Path effects = effects(Files.createDirectories(in));
+        Interpreter oracle = new Interpreter(number -> inputs.get(number).values(scale));
+        List<Expected.Output> outputs = new ArrayList<>();
+        try {
+            for (Step step : Drawing.steps(seed, inputs, habits, seen, effects)) {
+                if (step.written) {
+                    outputs.add(output(step, oracle.rows(step)));
+                }
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (Interpreter.TooLarge e) {
+            return Optional.empty();
         }
-        return text.toString();
+        for (RandomInput input : inputs) {
+            input.write(in, scale);
+        }
+        return Optional.of(new Expected(outputs, seen.value(), Expected.lines(effects)));
     }
 
-    private Comparator<Row> order(int dataset) {
-        Comparator<Row> none = Comparator.comparingInt(row -> 0);
-        if (dataset < inputs) {
-            return none;
+    /** The lines that {@code Text.table} makes of the records. */
+    private static Expected.Output output(Step step, List<Row> rows) {
+        Map<Integer, List<String>> byPlace = new TreeMap<>();
+        for (Row row : rows) {
+            StringJoiner line = new StringJoiner("\t");
+            Optional.ofNullable(row.key()).ifPresent(key -> line.add(key.toString()));
+            Optional.ofNullable(row.value()).ifPresent(value -> line.add(value.toString()));
+            byPlace.computeIfAbsent(row.place(), place -> new ArrayList<>()).add(line.toString());
         }
-        Node node = nodes.get(dataset - inputs);
-        return switch (node.step) {
-            case SORTED, LIMIT_OF_SORTED_KEYS -> Comparator.comparing(Row::key);
-            case SORTED_BY, BOTTOM, LIMIT_OF_MAPPED_SORT -> Comparator.comparing(Row::value);
-            case SORTED_BY_DESCENDING, TOP, LIMIT_OF_SORT ->
-                Comparator.comparing(Row::value).reversed();
-            case MAP, FILTER -> order(node.rows);
-            default -> none;
-        };
+        return new Expected.Output("d" + step.id, List.copyOf(byPlace.values()));
     }
 
-    private void require(String what, Object expected, Object found) {
-        if (!expected.equals(found)) {
-            throw new AssertionError(this + ": " + what + " should be " + expected + ", but is " + found);
-        }
+    long seed() {
+        return seed;
     }
 
+    boolean mayBeRefused() {
+        return habits.stream().anyMatch(Habit::mayBeRefused);
+    }
+
+    /** The program, a step to a line. Its code is in {@link Catalogue} and {@link AwkwardCode}, under these names. */
     @Override
     public String toString() {
-        return "seed " + seed + ", " + settings + ", " + inputs + " inputs, " + nodes;
+        StringJoiner text = new StringJoiner("\n    ");
+        text.add("-Drondo.seed=" + seed + " -Drondo.habits=" + Habit.names(allowed));
+        text.add("habits: " + habits);
+        inputs.forEach(input -> text.add(input.toString()));
+        Drawing.steps(seed, inputs, habits, new PlainCounter(), Path.of("effects"))
+                .forEach(step -> text.add(step.toString()));
+        return text.toString();
     }
 }

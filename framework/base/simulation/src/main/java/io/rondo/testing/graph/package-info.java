@@ -1,2 +1,2 @@
-/** Random programs of many stages, with results that are computed without the engine. */
+/** Random programs, and a plain interpreter that computes their results without the engine. */
 package io.rondo.testing.graph;
