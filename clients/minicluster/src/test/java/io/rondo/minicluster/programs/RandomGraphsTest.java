@@ -1,5 +1,7 @@
 package io.rondo.minicluster.programs;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
@@ -10,11 +12,12 @@ import io.rondo.testing.graph.Habit;
 import io.rondo.testing.graph.RandomGraph;
 import io.rondo.testing.graph.Trial;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,23 +52,26 @@ class RandomGraphsTest {
         }
     }
 
-    private void check(int programs, Trial.Runner runner) throws Exception {
-        Map<Trial.Verdict, Integer> verdicts = new EnumMap<>(Trial.Verdict.class);
-        List<Long> failed = new ArrayList<>();
-        AssertionError first = null;
-        for (long seed = SEED; seed < SEED + programs && failed.size() < MAX_FAILURES; seed++) {
-            try {
-                RandomGraph graph = new RandomGraph(seed, Habit.chosen());
-                verdicts.merge(Trial.of(graph, directory.resolve("seed" + seed), runner), 1, Integer::sum);
-            } catch (AssertionError e) {
-                System.out.println(e.getMessage());
-                failed.add(seed);
-                first = first == null ? e : first;
+    private void check(int programs, Trial.Runner runner) {
+        Map<Trial.Verdict, Integer> verdicts = new ConcurrentSkipListMap<>();
+        NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
+        AtomicLong next = new AtomicLong(SEED);
+        IntStream.range(0, programs).parallel().forEach(program -> {
+            if (failures.size() < MAX_FAILURES) {
+                long seed = next.getAndIncrement();
+                try {
+                    RandomGraph graph = new RandomGraph(seed, Habit.chosen());
+                    verdicts.merge(Trial.of(graph, directory.resolve("seed" + seed), runner), 1, Integer::sum);
+                } catch (Exception | AssertionError e) {
+                    System.out.println(e.getMessage());
+                    failures.put(seed, e);
+                }
             }
-        }
-        System.out.println("From seed " + SEED + ": " + verdicts + ", failed " + failed);
-        if (first != null) {
-            throw new AssertionError("The seeds " + failed + " fail. The first: " + first.getMessage(), first.getCause());
+        });
+        System.out.println("From seed " + SEED + ": " + verdicts + ", failed " + failures.keySet());
+        if (!failures.isEmpty()) {
+            Throwable first = failures.firstEntry().getValue();
+            fail("The seeds " + failures.keySet() + " fail. The first:\n" + first.getMessage(), first);
         }
     }
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What the oracle has computed for a program at one size. */
@@ -82,7 +82,7 @@ public final class Expected {
     }
 
     private static void compare(String what, List<String> expected, List<String> found, List<String> differences) {
-        Map<String, Integer> surplus = new TreeMap<>();
+        Map<String, Integer> surplus = new HashMap<>();
         found.forEach(line -> surplus.merge(line, 1, Integer::sum));
         expected.forEach(line -> surplus.merge(line, -1, Integer::sum));
         surplus.values().removeIf(count -> count == 0);
@@ -95,6 +95,7 @@ public final class Expected {
     private static List<String> some(Map<String, Integer> surplus, int sign) {
         return surplus.keySet().stream()
                 .filter(line -> Integer.signum(surplus.get(line)) == sign)
+                .sorted()
                 .limit(SHOWN)
                 .map(line -> '"' + line + '"')
                 .toList();

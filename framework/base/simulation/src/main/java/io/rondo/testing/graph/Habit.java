@@ -56,6 +56,9 @@ public enum Habit {
 
     /** The opposite of {@link #parse}. */
     public static String names(Set<Habit> habits) {
+        if (habits.size() == values().length) {
+            return "all";
+        }
         return habits.isEmpty()
                 ? "none"
                 : String.join(",", habits.stream().map(Habit::name).toList());

@@ -41,6 +41,13 @@ final class Values {
         Sale withPrice(BigDecimal other) {
             return new Sale(id, shop, quantity, weight, other, day, time, size);
         }
+
+        /** Quicker than the compiler's, and called for most records. */
+        @Override
+        public String toString() {
+            return "Sale[" + id + ", " + shop + ", " + quantity + ", " + weight + ", " + price + ", "
+                    + (day == null ? null : day.toEpochDay()) + ", " + time.toEpochMilli() + ", " + size + "]";
+        }
     }
 
     record Item(String shop, long amount) {
