@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random programs give what a plain interpreter gives, at each size and with any settings. {@code docs/faults.md} lists
- * the properties that choose the programs and the engine.
+ * Random programs give what a plain interpreter gives, at each size and with any settings. {@code -Drondo.programs},
+ * {@code -Drondo.seed} and {@code -Drondo.habits} choose the programs; {@code -Drondo.minicluster=true} runs them on a
+ * cluster.
  */
 class RandomGraphsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());

@@ -2,10 +2,14 @@ package io.rondo.plan.usage;
 
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
@@ -19,6 +23,7 @@ import org.objectweb.asm.tree.analysis.BasicValue;
  * <pre>{@code
  * map(row -> new Numbered(next.incrementAndGet(), row))
  * map(amount -> total[0] += amount)
+ * map(row -> ++tally.rows)
  * filter(row -> seen.add(row.id()))
  * }</pre>
  *
@@ -42,15 +47,21 @@ public final class RunningCounts extends BasicInterpreter {
     };
 
     private final int capturedLocals;
+    private final Set<String> assignedFields = new HashSet<>();
     private boolean callsCounter;
-    private boolean addsInArray;
+    private boolean storesCount;
     private boolean inResult;
     private boolean inBranch;
     private boolean reports;
 
-    private RunningCounts(int capturedLocals) {
+    private RunningCounts(int capturedLocals, InsnList code) {
         super(ASM9);
         this.capturedLocals = capturedLocals;
+        for (AbstractInsnNode instruction : code) {
+            if (instruction instanceof FieldInsnNode field && field.getOpcode() == PUTFIELD) {
+                assignedFields.add(field.owner + "." + field.name);
+            }
+        }
     }
 
     public static boolean occurIn(Object function) {
@@ -72,9 +83,9 @@ public final class RunningCounts extends BasicInterpreter {
             for (int i = 0; i < lambda.getCapturedArgCount() - receivers; i++) {
                 locals += parameters[i].getSize();
             }
-            RunningCounts marks = new RunningCounts(locals);
+            RunningCounts marks = new RunningCounts(locals, body.code().instructions);
             new Analyzer<>(marks).analyze(Type.getInternalName(body.owner()), body.code());
-            return (marks.callsCounter || marks.addsInArray) && (marks.inResult || (marks.inBranch && !marks.reports));
+            return (marks.callsCounter || marks.storesCount) && (marks.inResult || (marks.inBranch && !marks.reports));
         } catch (AnalyzerException | ClassNotFoundException | RuntimeException | LinkageError unreadable) {
             return false;
         }
@@ -120,8 +131,11 @@ public final class RunningCounts extends BasicInterpreter {
     @Override
     public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value) throws AnalyzerException {
         BasicValue plain = super.unaryOperation(instruction, value);
-        if (CAPTURED.equals(value) && instruction.getOpcode() == GETFIELD && plain.isReference()) {
-            return CAPTURED;
+        if (CAPTURED.equals(value) && instruction instanceof FieldInsnNode field && field.getOpcode() == GETFIELD) {
+            if (plain.isReference()) {
+                return CAPTURED;
+            }
+            return assignedFields.contains(field.owner + "." + field.name) ? marked(plain) : plain;
         }
         return isCount(value) ? derived(instruction, plain) : plain;
     }
@@ -131,6 +145,7 @@ public final class RunningCounts extends BasicInterpreter {
             throws AnalyzerException {
         BasicValue plain = super.binaryOperation(instruction, first, second);
         int opcode = instruction.getOpcode();
+        storesCount |= opcode == PUTFIELD && CAPTURED.equals(first) && isCount(second);
         if (opcode >= IALOAD && opcode <= DALOAD && CAPTURED.equals(first) && FIRST_INDEX.equals(second)) {
             return marked(plain);
         }
@@ -140,7 +155,7 @@ public final class RunningCounts extends BasicInterpreter {
     @Override
     public BasicValue ternaryOperation(
             AbstractInsnNode instruction, BasicValue array, BasicValue index, BasicValue element) {
-        addsInArray |= CAPTURED.equals(array) && isCount(element);
+        storesCount |= CAPTURED.equals(array) && isCount(element);
         inBranch |= !CAPTURED.equals(array) && isCount(element); // as the arguments of a format are
         return null;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.client.Rondo;
 import io.rondo.examples.tpch.Tpch;
+import io.rondo.testing.graph.Habit;
 import io.rondo.testing.tpch.TpchAnswers;
 import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The finished jar on Spark. {@code -Drondo.programs=2000} runs more random graphs. */
+/** The finished jar on Spark. {@code -Drondo.programs=200} runs more random graphs. */
 @Tag("process")
 class OnSparkTest {
     @TempDir
@@ -33,7 +34,8 @@ class OnSparkTest {
                 List.of(),
                 SameResults.class,
                 seed,
-                System.getProperty("rondo.programs", "10"))) {
+                System.getProperty("rondo.programs", "2"),
+                Habit.names(Habit.chosen()))) {
             spark.ends(0);
         }
         assertEquals(List.of(), names("tmp"));

@@ -20,7 +20,10 @@ import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
+import io.rondo.testing.graph.Expected.Found;
+import io.rondo.testing.graph.Habit;
 import io.rondo.testing.graph.RandomGraph;
+import io.rondo.testing.graph.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +36,8 @@ import java.util.stream.LongStream;
 import org.apache.spark.SparkEnv;
 
 /**
- * Runs many jobs in one application, and throws if a result is wrong. Takes the first seed and the number of random
- * graphs.
+ * Runs many jobs in one application, and throws if a result is wrong. Takes the first seed, the number of random
+ * graphs, and their habits.
  */
 final class SameResults implements Workflow {
     private static final int JOBS_AT_ONCE = 3;
@@ -56,7 +59,7 @@ final class SameResults implements Workflow {
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
         try {
             for (Future<?> graph : LongStream.range(0, args.number(1))
-                    .mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i)))
+                    .mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i, args.get(2))))
                     .toList()) {
                 graph.get();
             }
@@ -65,17 +68,15 @@ final class SameResults implements Workflow {
         }
     }
 
-    private static JobResult aRandomGraphGivesWhatListsGive(Jobs plain, long seed) throws Exception {
-        RandomGraph graph = new RandomGraph(seed);
-        graph.writeInputs(Path.of(seed + "/in"));
-        Jobs jobs = plain;
-        for (Map.Entry<String, String> setting : graph.settings().entrySet()) {
-            jobs = jobs.setting(setting.getKey(), setting.getValue());
-        }
-        System.err.println(graph);
-        JobResult result = jobs.run(RandomGraph.Job.class, String.valueOf(seed), seed + "/in", seed + "/out");
-        graph.check(Path.of(seed + "/out"), result.counters());
-        return result;
+    private static Trial.Verdict aRandomGraphGivesWhatListsGive(Jobs plain, long seed, String habits) throws Exception {
+        Path directory = Path.of("seed" + seed).toAbsolutePath();
+        return Trial.of(new RandomGraph(seed, Habit.parse(habits)), directory, (arguments, settings, out) -> {
+            Jobs jobs = plain;
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                jobs = jobs.setting(setting.getKey(), setting.getValue());
+            }
+            return Found.in(out, jobs.run(RandomGraph.Job.class, arguments.toArray(String[]::new)).counters());
+        });
     }
 
     private static Dataset<Long, Row> rows(Plan plan) {

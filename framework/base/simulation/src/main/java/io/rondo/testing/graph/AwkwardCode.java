@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -128,6 +130,23 @@ final class AwkwardCode {
 
     private static long recall() {
         return LAST.get()[0];
+    }
+
+    static List<Code> runningCounts() {
+        long[] next = new long[1];
+        AtomicLong last = new AtomicLong();
+        Tally bean = new Tally();
+        return List.of(
+                map("next[0]++", Object.class, Long.class, value -> next[0]++),
+                map("incrementAndGet", Object.class, Long.class, value -> last.incrementAndGet()),
+                map("++bean.total", Object.class, Item.class, value -> new Item("Bo", ++bean.total)));
+    }
+
+    static List<Code> seenSets() {
+        Set<Object> seen = new HashSet<>();
+        return List.of(
+                filter("seen::add", Object.class, seen::add),
+                filter("seen.add(value)", Object.class, value -> seen.add(value)));
     }
 
     /** Each call appends a line to the file. */

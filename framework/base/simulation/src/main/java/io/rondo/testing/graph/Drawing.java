@@ -107,6 +107,14 @@ final class Drawing {
     private Step show(Habit habit, Step rows) {
         return switch (habit) {
             case CONSTANT_RECORD -> together(AwkwardCode.constantRecords(), rows, true);
+            case SHUFFLED_CONSTANT -> {
+                Accomplices both = accomplices(AwkwardCode.constantRecords(), rows);
+                Step made = apply(both.first(), rows);
+                Kind move = pick(List.of(Kind.SORTED_BY, Kind.RECORDS, Kind.SEMI_JOIN));
+                yield apply(both.second(), move == Kind.SEMI_JOIN ? ofTwo(move, made, pick(open)) : step(move, made));
+            }
+            case RUNNING_COUNT -> keyBy(Catalogue.DIGEST, apply(pick(AwkwardCode.runningCounts()), rows));
+            case SEEN_SET -> apply(pick(AwkwardCode.seenSets()), keyBy(Catalogue.DIGEST, apply(Catalogue.DIGEST, rows)));
             case CAPTURED_SCRATCH -> together(AwkwardCode.capturedScratch(), rows, false);
             case STATIC_SCRATCH -> together(AwkwardCode.staticScratch(), rows, false);
             case DERIVING_CONSTRUCTOR -> moved(apply(AwkwardCode.TAXED, rows));
@@ -130,7 +138,7 @@ final class Drawing {
 
     /** @param shared whether other steps may take the records between the two */
     private Step together(List<Accomplices> choices, Step rows, boolean shared) {
-        Accomplices both = pick(choices.stream().filter(one -> fits(one.first().takes(), rows)).toList());
+        Accomplices both = accomplices(choices, rows);
         Step between = apply(both.first(), rows);
         if (shared && oneIn(3)) {
             offer(between);
@@ -139,6 +147,10 @@ final class Drawing {
             between = step(oneIn(2) ? Kind.FILTER : Kind.KEY_BY, between);
         }
         return both.second().role() == Role.MAP && oneIn(4) ? keyBy(both.second(), between) : apply(both.second(), between);
+    }
+
+    private Accomplices accomplices(List<Accomplices> choices, Step rows) {
+        return pick(choices.stream().filter(one -> fits(one.first().takes(), rows)).toList());
     }
 
     private Step moved(Step rows) {

@@ -8,10 +8,16 @@ import java.util.Set;
 public enum Habit {
     /** A step compares a record with a constant by {@code ==}. */
     CONSTANT_RECORD,
+    /** The same with a step between the two that may shuffle the records. */
+    SHUFFLED_CONSTANT,
     /** A step leaves something in an object that the next step has captured too. */
     CAPTURED_SCRATCH,
     /** The same with a static field. */
     STATIC_SCRATCH,
+    /** A function numbers the records. */
+    RUNNING_COUNT,
+    /** A filter keeps a set of what it has seen. */
+    SEEN_SET,
     /** A record's constructor changes a component each time that it runs. */
     DERIVING_CONSTRUCTOR,
     /** An accessor gives something other than its field. */
@@ -35,7 +41,7 @@ public enum Habit {
 
     /** Whether the engine may refuse a program that has it. Any other program must run. */
     boolean mayBeRefused() {
-        return this == DERIVING_CONSTRUCTOR || this == OWN_EQUALS;
+        return this == SHUFFLED_CONSTANT || this == DERIVING_CONSTRUCTOR || this == OWN_EQUALS;
     }
 
     /** Those that {@code -Drondo.habits} names. */

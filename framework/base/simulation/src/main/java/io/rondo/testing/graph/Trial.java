@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Runs a random program twice at each size, with opposite settings. All runs must give what the oracle gives, or all
- * must be refused.
+ * must be refused, unless it {@linkplain RandomGraph#mayBeRefusedLate may be refused late}.
  */
 public final class Trial {
     /** No broadcast, a broadcast of small sides and key filters for others, and a broadcast of all. */
@@ -32,7 +32,9 @@ public final class Trial {
         RIGHT,
         /** Right at the sizes at which its joins are small enough to run. */
         RIGHT_AT_SOME_SIZES,
-        REFUSED
+        REFUSED,
+        /** Right in the others; see {@link RandomGraph#mayBeRefusedLate}. */
+        REFUSED_IN_SOME_RUNS
     }
 
     /**
@@ -65,13 +67,14 @@ public final class Trial {
                 right.add(where);
             }
         }
-        if (!right.isEmpty() && !refused.isEmpty()) {
+        if (!right.isEmpty() && !refused.isEmpty() && !graph.mayBeRefusedLate()) {
             throw new AssertionError(graph + "\n  is right at " + right.get(right.size() - 1) + ",\n  but refused at " + refused.get(refused.size() - 1));
         }
         Disk.deleteTree(directory);
-        return right.isEmpty()
-                ? Verdict.REFUSED
-                : right.size() == 2 * Scale.values().length ? Verdict.RIGHT : Verdict.RIGHT_AT_SOME_SIZES;
+        if (!refused.isEmpty()) {
+            return right.isEmpty() ? Verdict.REFUSED : Verdict.REFUSED_IN_SOME_RUNS;
+        }
+        return right.size() == 2 * Scale.values().length ? Verdict.RIGHT : Verdict.RIGHT_AT_SOME_SIZES;
     }
 
     private static Optional<Expected> prepare(RandomGraph graph, Path in, Scale scale) {
