@@ -200,6 +200,12 @@ class OneMeaningTest {
                                         return new Hit(row.id);
                                     })
                                     .sortedBy(Hit::id);
+                        case "compares what it captures" -> {
+                            Hit none = new Hit(0);
+                            yield rows.map(row -> row.id % 3 == 0 ? none : new Hit(row.id))
+                                    .sortedBy(Hit::id)
+                                    .filter(hit -> hit != none);
+                        }
                         case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
                         default ->
                             rows.map(Hit::of)
@@ -225,6 +231,9 @@ class OneMeaningTest {
                 .getMessage();
         assertTrue(
                 refusal.matches("(?s).*filter at OneMeaningTest.java:\\d+ compares .*Hit.INVALID.equals.*"), refusal);
+        String captured = assertThrows(Exception.class, () -> run(Sorts.class, "compares what it captures", "1m"))
+                .getMessage();
+        assertTrue(captured.contains("with a captured Hit by == or !="), captured);
         assertEquals(VALID, run(Sorts.class, "drops it before", "1m").size());
     }
 }

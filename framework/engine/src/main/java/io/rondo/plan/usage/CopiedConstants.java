@@ -7,7 +7,6 @@ import io.rondo.plan.graph.Form;
 import io.rondo.plan.graph.JobPlan;
 import io.rondo.plan.graph.Step;
 import io.rondo.plan.graph.StepTypes;
-import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,16 +22,16 @@ public final class CopiedConstants {
 
     public static void refuse(JobPlan plan, PlanEffects effects) {
         // For each step, the constants that may be among its records, and whether as copies.
-        Map<Integer, Map<Field, Boolean>> leaving = new HashMap<>();
+        Map<Integer, Map<Constant, Boolean>> leaving = new HashMap<>();
         for (int id : plan.needed().stream().toArray()) {
             Step step = plan.steps().get(id);
-            Map<Field, Boolean> copied = new HashMap<>();
+            Map<Constant, Boolean> copied = new HashMap<>();
             for (int input : step.inputs()) {
                 leaving.get(input)
                         .forEach((constant, isCopy) ->
                                 copied.merge(constant, isCopy || step.action().movesRecords(), Boolean::logicalOr));
             }
-            for (Field constant : effects.of(step).constantsCompared()) {
+            for (Constant constant : effects.of(step).constantsCompared()) {
                 if (copied.getOrDefault(constant, false)) {
                     throw refusal(step, constant);
                 }
@@ -43,7 +42,7 @@ public final class CopiedConstants {
                 // A filter or an aggregate that looks for a constant does so to leave it out.
                 copied.keySet().removeAll(effects.of(step).constantsCompared());
             }
-            copied.keySet().removeIf(constant -> !mayHold(step.types(), constant.getType()));
+            copied.keySet().removeIf(constant -> !mayHold(step.types(), constant.type()));
             leaving.put(id, copied);
         }
     }
@@ -65,11 +64,10 @@ public final class CopiedConstants {
         return type.isAssignableFrom(record);
     }
 
-    private static IllegalPlan refusal(Step step, Field constant) {
-        String name = ReachableCode.nameOf(constant);
-        return new IllegalPlan(
-                step.shown() + " compares a " + constant.getType().getName() + " with " + name
-                        + " by == or !=, after a shuffle or join that has made copies of the records. Write " + name
-                        + ".equals(…), or compare before that step.");
+    private static IllegalPlan refusal(Step step, Constant constant) {
+        String remedy = constant instanceof Constant.InField ? "Write " + constant.name() + ".equals(…)" : "Use equals";
+        return new IllegalPlan(step.shown() + " compares a " + constant.type().getName() + " with " + constant.name()
+                + " by == or !=, after a shuffle or join that has made copies of the records. " + remedy
+                + ", or compare before that step.");
     }
 }

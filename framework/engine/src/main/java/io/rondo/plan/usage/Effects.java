@@ -1,6 +1,5 @@
 package io.rondo.plan.usage;
 
-import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -12,8 +11,8 @@ import java.util.Set;
  * be seen is assumed to do all of it.
  */
 public final class Effects {
-    private final Set<Field> constantsCompared = new LinkedHashSet<>();
-    private final Set<Field> constantsPassed = new LinkedHashSet<>();
+    private final Set<Constant> constantsCompared = new LinkedHashSet<>();
+    private final Set<Constant> constantsPassed = new LinkedHashSet<>();
     private String shared;
     private boolean changes;
     private boolean compares;
@@ -60,12 +59,12 @@ public final class Effects {
     }
 
     /** The constants of the program's classes with which they compare something by {@code ==}. */
-    public Set<Field> constantsCompared() {
+    Set<Constant> constantsCompared() {
         return Collections.unmodifiableSet(constantsCompared);
     }
 
     /** Those that they use otherwise, and may return. */
-    public Set<Field> constantsPassed() {
+    Set<Constant> constantsPassed() {
         return Collections.unmodifiableSet(constantsPassed);
     }
 
@@ -81,7 +80,7 @@ public final class Effects {
         compares = true;
     }
 
-    void uses(Field constant, boolean inComparison) {
+    void uses(Constant constant, boolean inComparison) {
         (inComparison ? constantsCompared : constantsPassed).add(constant);
     }
 

@@ -2,6 +2,7 @@ package io.rondo.plan.usage;
 
 import io.rondo.api.Program;
 import io.rondo.plan.bytecode.ClassFile;
+import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -10,10 +11,12 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -24,6 +27,7 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Reads all methods that some functions may run, and notes their {@link Effects}.
@@ -84,6 +88,7 @@ final class ReachableCode {
         SerializedLambda lambda = FunctionUse.lambda(function);
         if (lambda != null) {
             call(caller, FunctionUse.callOf(lambda));
+            addCapturedConstants(caller, lambda);
             return;
         }
         Type implemented = Type.getType(type.getInterfaces()[0]);
@@ -93,6 +98,33 @@ final class ReachableCode {
                         && Type.getReturnType(made.desc).equals(implemented)) {
                     dynamic(caller, made);
                 }
+            }
+        }
+    }
+
+    /** What a lambda has captured is in the first local variables of its body. */
+    private void addCapturedConstants(Class<?> caller, SerializedLambda lambda) throws ClassNotFoundException {
+        Callee body = lambda.getCapturedArgCount() == 0 ? null : Callee.of(caller, FunctionUse.callOf(lambda), null);
+        if (body == null) {
+            return;
+        }
+        int ownReceiver = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic ? 0 : 1;
+        Type[] parameters = Type.getArgumentTypes(body.code().desc);
+        Map<Integer, Constant> byLocal = new HashMap<>();
+        for (int i = 0, local = 0; i < lambda.getCapturedArgCount(); i++) {
+            Object captured = lambda.getCapturedArg(i);
+            if (captured instanceof Record) {
+                byLocal.put(local, new Constant.Captured(captured));
+            }
+            local += i < ownReceiver ? 1 : parameters[i - ownReceiver].getSize();
+        }
+        if (byLocal.isEmpty()) {
+            return;
+        }
+        Comparisons comparisons = Comparisons.in(body);
+        for (AbstractInsnNode instruction : body.code().instructions) {
+            if (instruction instanceof VarInsnNode load && byLocal.containsKey(load.var)) {
+                effects.uses(byLocal.get(load.var), comparisons.takes(load));
             }
         }
     }
@@ -213,8 +245,9 @@ final class ReachableCode {
         }
         Field field = field(named, access.name);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
-        if (isFinal && losesIdentity(field)) {
-            effects.uses(field, inComparison);
+        // Scala's objects are the same after a shuffle.
+        if (isFinal && losesIdentity(field.getType()) && !field.getName().equals("MODULE$")) {
+            effects.uses(new Constant.InField(field), inComparison);
         }
         if (access.getOpcode() == Opcodes.PUTSTATIC) {
             effects.change();
@@ -225,12 +258,8 @@ final class ReachableCode {
         }
     }
 
-    /** Enums and Scala's objects are the same after a shuffle. */
-    private static boolean losesIdentity(Field constant) {
-        Class<?> type = constant.getType();
-        return !type.isEnum()
-                && !KnownClasses.isOfJdk(type)
-                && !constant.getName().equals("MODULE$");
+    private static boolean losesIdentity(Class<?> type) {
+        return !Enum.class.isAssignableFrom(type) && !KnownClasses.isOfJdk(type);
     }
 
     /** A static field is not read here, since that would initialise its class. It may hold what that would make. */

@@ -59,7 +59,8 @@ final class SameResults implements Workflow {
         ExecutorService threads = Executors.newFixedThreadPool(JOBS_AT_ONCE);
         try {
             for (Future<?> graph : LongStream.range(0, args.number(1))
-                    .mapToObj(i -> threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i, args.get(2))))
+                    .mapToObj(i ->
+                            threads.submit(() -> aRandomGraphGivesWhatListsGive(jobs, args.number(0) + i, args.get(2))))
                     .toList()) {
                 graph.get();
             }
@@ -75,7 +76,10 @@ final class SameResults implements Workflow {
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 jobs = jobs.setting(setting.getKey(), setting.getValue());
             }
-            return Found.in(out, jobs.run(RandomGraph.Job.class, arguments.toArray(String[]::new)).counters());
+            return Found.in(
+                    out,
+                    jobs.run(RandomGraph.Job.class, arguments.toArray(String[]::new))
+                            .counters());
         });
     }
 

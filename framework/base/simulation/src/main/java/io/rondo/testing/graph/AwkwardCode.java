@@ -86,7 +86,11 @@ final class AwkwardCode {
                         map("itemOrMissing", Object.class, Item.class, v -> itemOr(missing, digest(v))),
                         filter("item != missing", Item.class, item -> item != missing)),
                 new Accomplices(
-                        map("orderOfNone", Object.class, Order.class, v -> new Order(null, itemOr(Item.NONE, digest(v)), 1.0)),
+                        map(
+                                "orderOfNone",
+                                Object.class,
+                                Order.class,
+                                v -> new Order(null, itemOr(Item.NONE, digest(v)), 1.0)),
                         filter("order.item != NONE", Order.class, order -> order.item() != Item.NONE)));
     }
 
@@ -100,7 +104,10 @@ final class AwkwardCode {
         Tally bean = new Tally();
         return List.of(
                 new Accomplices(
-                        filter("matcher.find", Object.class, v -> matcher.reset("#" + digest(v)).find()),
+                        filter(
+                                "matcher.find",
+                                Object.class,
+                                v -> matcher.reset("#" + digest(v)).find()),
                         map("matcher.group", Object.class, Long.class, value -> Long.valueOf(matcher.group()))),
                 new Accomplices(
                         map("shopAndKeepId", Sale.class, String.class, sale -> {
@@ -116,8 +123,15 @@ final class AwkwardCode {
     static List<Accomplices> staticScratch() {
         return List.of(
                 new Accomplices(
-                        filter("MATCHER.find", Object.class, v -> MATCHER.get().reset("#" + digest(v)).find()),
-                        map("MATCHER.group", Object.class, Long.class, v -> Long.valueOf(MATCHER.get().group()))),
+                        filter(
+                                "MATCHER.find",
+                                Object.class,
+                                v -> MATCHER.get().reset("#" + digest(v)).find()),
+                        map(
+                                "MATCHER.group",
+                                Object.class,
+                                Long.class,
+                                v -> Long.valueOf(MATCHER.get().group()))),
                 new Accomplices(
                         map("remember", Object.class, Item.class, value -> new Item("Bo", remember(digest(value)))),
                         map("recall", Item.class, Long.class, item -> item.amount() + recall())));

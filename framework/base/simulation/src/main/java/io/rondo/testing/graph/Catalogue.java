@@ -112,8 +112,11 @@ final class Catalogue {
             add(map("oddDouble", Object.class, Double.class, v -> (digest(v) % 3 - 1) * 0.0 / (digest(v) % 5)));
         }
         if (habits.contains(Habit.DECIMAL_SCALES)) {
-            add(map("anyScale", Object.class, BigDecimal.class, v -> BigDecimal.valueOf(digest(v) % 4 * 50)
-                    .setScale((int) (digest(v) % 3))));
+            add(map(
+                    "anyScale",
+                    Object.class,
+                    BigDecimal.class,
+                    v -> BigDecimal.valueOf(digest(v) % 4 * 50).setScale((int) (digest(v) % 3))));
         }
     }
 
@@ -180,8 +183,15 @@ final class Catalogue {
                 map("Order::item", Order.class, Item.class, Order::item),
                 map("Order::place?", Order.class, Place.class, Order::place),
                 map("Order::share?", Order.class, Double.class, Order::share),
-                map("innerAmount", Order.class, Long.class, order -> order.item().amount()),
-                filter("upstairs", Order.class, o -> o.place() == null || o.place().floor() > 0),
+                map(
+                        "innerAmount",
+                        Order.class,
+                        Long.class,
+                        order -> order.item().amount()),
+                filter(
+                        "upstairs",
+                        Order.class,
+                        o -> o.place() == null || o.place().floor() > 0),
                 code(Role.TOTAL_ORDER, "wholeOrder", Order.class, Order.class, order -> order),
                 map("Place::shop?", Place.class, String.class, Place::shop),
                 map("Band::size?", Band.class, Size.class, Band::size),
@@ -199,7 +209,11 @@ final class Catalogue {
                 map("Card::number", Card.class, Long.class, Card::number),
                 map("Card::check", Card.class, Long.class, Card::check),
                 map("header?", Headers.class, Long.class, h -> h.byName().get("LENGTH")),
-                map("firstSize", Headers.class, Long.class, h -> h.sizes().iterator().next()));
+                map(
+                        "firstSize",
+                        Headers.class,
+                        Long.class,
+                        h -> h.sizes().iterator().next()));
     }
 
     private void ofScalars(int n) {
@@ -296,7 +310,10 @@ final class Catalogue {
                 combiner("intoLeftList", Basket.class, (a, b) -> {
                     a.amounts().addAll(b.amounts());
                     a.amounts().sort(null);
-                    a.amounts().subList(Math.min(3, a.amounts().size()), a.amounts().size()).clear();
+                    a.amounts()
+                            .subList(
+                                    Math.min(3, a.amounts().size()), a.amounts().size())
+                            .clear();
                     return new Basket(later(a.shop(), b.shop()), a.amounts());
                 }),
                 group(Role.GROUP, "sumOfDigests", Object.class, Long.class, Catalogue::sum),
@@ -319,11 +336,20 @@ final class Catalogue {
                     }
                     return chain;
                 }),
-                group(Role.SORTED_GROUP, "firstItem", Item.class, Item.class, items -> items.iterator().next()),
+                group(
+                        Role.SORTED_GROUP,
+                        "firstItem",
+                        Item.class,
+                        Item.class,
+                        items -> items.iterator().next()),
                 new Code(Role.COGROUP, "sums", Object.class, Object.class, null, Long.class, sums),
                 new Code(Role.COGROUP, "itemsTwice", Item.class, Object.class, null, Long.class, twice),
                 new Code(Role.REDUCER, "Total", Item.class, null, String.class, Item.class, Total.class),
-                reducer("sumByDigest", Long.class, Long.class, (key, values, out) -> out.emit(digest(key), sum(values))));
+                reducer(
+                        "sumByDigest",
+                        Long.class,
+                        Long.class,
+                        (key, values, out) -> out.emit(digest(key), sum(values))));
     }
 
     private void add(Code... codes) {

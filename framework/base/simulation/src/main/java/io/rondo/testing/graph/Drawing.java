@@ -114,7 +114,8 @@ final class Drawing {
                 yield apply(both.second(), move == Kind.SEMI_JOIN ? ofTwo(move, made, pick(open)) : step(move, made));
             }
             case RUNNING_COUNT -> keyBy(Catalogue.DIGEST, apply(pick(AwkwardCode.runningCounts()), rows));
-            case SEEN_SET -> apply(pick(AwkwardCode.seenSets()), keyBy(Catalogue.DIGEST, apply(Catalogue.DIGEST, rows)));
+            case SEEN_SET ->
+                apply(pick(AwkwardCode.seenSets()), keyBy(Catalogue.DIGEST, apply(Catalogue.DIGEST, rows)));
             case CAPTURED_SCRATCH -> together(AwkwardCode.capturedScratch(), rows, false);
             case STATIC_SCRATCH -> together(AwkwardCode.staticScratch(), rows, false);
             case DERIVING_CONSTRUCTOR -> moved(apply(AwkwardCode.TAXED, rows));
@@ -146,11 +147,14 @@ final class Drawing {
         if (oneIn(3)) {
             between = step(oneIn(2) ? Kind.FILTER : Kind.KEY_BY, between);
         }
-        return both.second().role() == Role.MAP && oneIn(4) ? keyBy(both.second(), between) : apply(both.second(), between);
+        return both.second().role() == Role.MAP && oneIn(4)
+                ? keyBy(both.second(), between)
+                : apply(both.second(), between);
     }
 
     private Accomplices accomplices(List<Accomplices> choices, Step rows) {
-        return pick(choices.stream().filter(one -> fits(one.first().takes(), rows)).toList());
+        return pick(
+                choices.stream().filter(one -> fits(one.first().takes(), rows)).toList());
     }
 
     private Step moved(Step rows) {
@@ -279,7 +283,8 @@ final class Drawing {
     /** Of records that are not sorted any may stay, so these are only counted. */
     private Step limit(Step rows) {
         boolean sorted = !oneIn(4);
-        Step input = sorted ? sort(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)) : rows;
+        Step input =
+                sorted ? sort(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)) : rows;
         Step limit = new Step(Kind.LIMIT, oneIn(2) ? perRecord(input) : input);
         limit.n = pick(List.of(0, 1, 4, 30, 30, 1_100, 1_100));
         add(limit);
@@ -377,9 +382,8 @@ final class Drawing {
     private Step ofTwo(Kind kind, Step left, Step right) {
         boolean lookup = kind == Kind.LOOKUP || kind == Kind.LOOKUP_IN_REDUCER;
         boolean multiplies = kind == Kind.JOIN || kind == Kind.LEFT_JOIN || kind == Kind.FULL_JOIN;
-        List<Code> keys = left.hasKey() && left.keyType == right.keyType && !oneIn(4)
-                ? null
-                : alike(left, right, Drawing::isKey);
+        List<Code> keys =
+                left.hasKey() && left.keyType == right.keyType && !oneIn(4) ? null : alike(left, right, Drawing::isKey);
         Class<?> keyType = keys == null ? left.keyType : keys.get(0).gives();
         boolean manyKeys = keyType == Long.class || keyType == Instant.class;
         boolean thinned = lookup || (multiplies && !left.small && !right.small && !manyKeys);
@@ -409,10 +413,7 @@ final class Drawing {
                     case LOOKUP_IN_REDUCER -> calling(code(Role.LOOKUP_IN_REDUCER, rows), step);
                     case COGROUP -> calling(code(Role.COGROUP, rows), step);
                     case SEMI_JOIN, ANTI_JOIN -> step;
-                    default ->
-                        calling(
-                                pair(rows, others.valueType, others.nullable || kind != Kind.JOIN),
-                                step);
+                    default -> calling(pair(rows, others.valueType, others.nullable || kind != Kind.JOIN), step);
                 });
     }
 
@@ -433,9 +434,11 @@ final class Drawing {
     }
 
     private Code pair(Step left, Class<?> right, boolean nulls) {
-        return prefer(catalogue, code -> (code.role() == Role.OUTER_PAIR || (code.role() == Role.PAIR && !nulls && !left.nullable))
-                    && fits(code.takes(), left.valueType)
-                    && fits(code.takesToo(), right));
+        return prefer(
+                catalogue,
+                code -> (code.role() == Role.OUTER_PAIR || (code.role() == Role.PAIR && !nulls && !left.nullable))
+                        && fits(code.takes(), left.valueType)
+                        && fits(code.takesToo(), right));
     }
 
     private Code key(Step rows) {
@@ -451,7 +454,9 @@ final class Drawing {
     }
 
     private List<Code> codes(Role role, Step rows) {
-        return fitting(catalogue, rows).stream().filter(code -> code.role() == role).toList();
+        return fitting(catalogue, rows).stream()
+                .filter(code -> code.role() == role)
+                .toList();
     }
 
     private static List<Code> fitting(List<Code> codes, Step rows) {
@@ -469,7 +474,8 @@ final class Drawing {
     /** Mostly code for the very type, of which the engine can learn more than of code for any object. */
     private Code prefer(List<Code> codes, Predicate<Code> wanted) {
         List<Code> all = codes.stream().filter(wanted).toList();
-        List<Code> typed = all.stream().filter(code -> code.takes() != Object.class).toList();
+        List<Code> typed =
+                all.stream().filter(code -> code.takes() != Object.class).toList();
         return pick(typed.isEmpty() || oneIn(3) ? all : typed);
     }
 

@@ -62,7 +62,9 @@ final class Interpreter {
             run(step, row -> rows.add(row.with(Values.copy(row.value))));
             kept.put(step, rows);
         }
-        return kept.get(step).stream().map(row -> row.with(Values.copy(row.value))).toList();
+        return kept.get(step).stream()
+                .map(row -> row.with(Values.copy(row.value)))
+                .toList();
     }
 
     private void each(Step step, Sink out) throws Exception {
@@ -77,11 +79,23 @@ final class Interpreter {
         Step in = step.input;
         Code code = step.code;
         switch (step.kind) {
-            case READ -> all(inputs.apply(step.n).stream().map(value -> new Row(null, value)).toList(), out);
+            case READ ->
+                all(
+                        inputs.apply(step.n).stream()
+                                .map(value -> new Row(null, value))
+                                .toList(),
+                        out);
             case MAP -> each(in, row -> out.accept(row.with(call(code, row.value))));
             case MAP_WITH_KEY -> each(in, row -> out.accept(row.with(call(code.body(), row.key, row.value))));
             case FILTER -> each(in, row -> all((Boolean) call(code, row.value) ? List.of(row) : List.of(), out));
-            case FLAT_MAP -> each(in, row -> all(Arrays.stream((Object[]) call(code, row.value)).map(row::with).toList(), out));
+            case FLAT_MAP ->
+                each(
+                        in,
+                        row -> all(
+                                Arrays.stream((Object[]) call(code, row.value))
+                                        .map(row::with)
+                                        .toList(),
+                                out));
             case KEY_BY -> each(in, row -> out.accept(new Row(call(code, row.value), row.value, row.place)));
             case MAPPER -> {
                 var mapper = (Mapper<Object, Object, Object, Object>) instance(code);
@@ -96,7 +110,13 @@ final class Interpreter {
                 each(in, row -> out.accept(new Row(row.key, row.value)));
                 each(step.other, row -> out.accept(new Row(row.key, row.value)));
             }
-            case DISTINCT -> all(rows(in).stream().map(row -> new Row(null, Values.plain(row.value))).distinct().toList(), out);
+            case DISTINCT ->
+                all(
+                        rows(in).stream()
+                                .map(row -> new Row(null, Values.plain(row.value)))
+                                .distinct()
+                                .toList(),
+                        out);
             case SORTED -> all(sorted(keyed(in, null), step), out);
             case SORTED_BY -> all(sorted(rows(in), step), out);
             case TOP -> all(first(step.n, sorted(rows(in), step)), out);
@@ -130,7 +150,8 @@ final class Interpreter {
         switch (step.kind) {
             case RECORDS, PARTITIONED -> values.forEach(emit);
             case COUNT -> emit.accept((long) values.size());
-            case FOLD -> values.stream().reduce(((Combiner<Object>) body)::combine).ifPresent(emit);
+            case FOLD ->
+                values.stream().reduce(((Combiner<Object>) body)::combine).ifPresent(emit);
             case AGGREGATE -> emit.accept(aggregate(step, values));
             case TOP_OF_GROUP -> first(step.n, values).forEach(emit);
             case MAP_GROUPS -> emit.accept(call(step.code, values));
@@ -216,7 +237,9 @@ final class Interpreter {
 
     private Map<Object, List<Row>> groups(Step step, Code key) throws Exception {
         Map<Object, List<Row>> groups = new LinkedHashMap<>();
-        keyed(step, key).forEach(row -> groups.computeIfAbsent(row.key, absent -> new ArrayList<>()).add(row));
+        keyed(step, key)
+                .forEach(row -> groups.computeIfAbsent(row.key, absent -> new ArrayList<>())
+                        .add(row));
         return groups;
     }
 

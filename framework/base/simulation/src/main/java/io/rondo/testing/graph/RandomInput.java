@@ -47,7 +47,8 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
         String path = directory + "/" + number;
         return format == Format.LINES
                 ? Text.lines(path)
-                : (Input<?, ?>) factory().getMethod("rows", String.class, Class.class).invoke(null, path, Sale.class);
+                : (Input<?, ?>)
+                        factory().getMethod("rows", String.class, Class.class).invoke(null, path, Sale.class);
     }
 
     /** Found by its name, since the module of the formats is built after this one. */
@@ -110,7 +111,8 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
 
     @SuppressWarnings("unchecked")
     private Map<String, byte[]> parquet(List<Sale> sales, int parts) throws Exception {
-        var output = (Output<Object, Record>) factory().getMethod("rows", String.class).invoke(null, "sales");
+        var output = (Output<Object, Record>)
+                factory().getMethod("rows", String.class).invoke(null, "sales");
         return LocalJobRunner.run(
                         (plan, args) -> plan.read(Range.of(sales.size(), parts))
                                 .mapWithKey((row, nothing) -> sales.get(row.intValue()))

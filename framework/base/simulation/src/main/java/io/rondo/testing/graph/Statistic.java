@@ -51,14 +51,18 @@ enum Statistic {
     }
 
     Object of(List<Object> withNulls) {
-        List<Object> all = withNulls.stream().filter(Objects::nonNull).sorted(Values::compare).toList();
+        List<Object> all = withNulls.stream()
+                .filter(Objects::nonNull)
+                .sorted(Values::compare)
+                .toList();
         int size = all.size();
         if (size == 0) {
             return this == COUNT || this == COUNT_DISTINCT || this == APPROXIMATE_DISTINCT ? Long.valueOf(0) : null;
         }
         return switch (this) {
             case COUNT -> Long.valueOf(size);
-            case COUNT_DISTINCT, APPROXIMATE_DISTINCT -> all.stream().map(Values::plain).distinct().count();
+            case COUNT_DISTINCT, APPROXIMATE_DISTINCT ->
+                all.stream().map(Values::plain).distinct().count();
             case MIN -> all.get(0);
             case MAX -> all.get(size - 1);
             case SUM -> all.stream().reduce(Statistic::plus).orElseThrow();

@@ -118,7 +118,8 @@ final class Step {
                         id,
                         input == null ? "plan" : "d" + input.id,
                         kind.name().toLowerCase(Locale.ROOT),
-                        String.join(", ", arguments.stream().map(Object::toString).toList()),
+                        String.join(
+                                ", ", arguments.stream().map(Object::toString).toList()),
                         written ? ".write()" : "",
                         keyType == null ? "position" : keyType.getSimpleName(),
                         valueType.getSimpleName());

@@ -58,7 +58,8 @@ public final class Trial {
                     if (!graph.mayBeRefused() || !isRefusal(e)) {
                         throw new AssertionError(graph + "\n  fails at " + where + ":\n  " + e, e);
                     }
-                    refused.add(where + ": " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+                    refused.add(where + ": "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
                     continue;
                 }
                 if (difference.isPresent()) {
@@ -68,7 +69,8 @@ public final class Trial {
             }
         }
         if (!right.isEmpty() && !refused.isEmpty() && !graph.mayBeRefusedLate()) {
-            throw new AssertionError(graph + "\n  is right at " + right.get(right.size() - 1) + ",\n  but refused at " + refused.get(refused.size() - 1));
+            throw new AssertionError(graph + "\n  is right at " + right.get(right.size() - 1) + ",\n  but refused at "
+                    + refused.get(refused.size() - 1));
         }
         Disk.deleteTree(directory);
         if (!refused.isEmpty()) {

@@ -155,7 +155,8 @@ final class Values {
         if (left == null || right == null) {
             return Boolean.compare(left != null, right != null);
         } else if (left instanceof String text) {
-            return Arrays.compare(text.codePoints().toArray(), ((String) right).codePoints().toArray());
+            return Arrays.compare(
+                    text.codePoints().toArray(), ((String) right).codePoints().toArray());
         } else if (left instanceof Band a && right instanceof Band b) {
             return a.size() != b.size() ? compare(a.size(), b.size()) : compare(b.price(), a.price());
         } else if (left instanceof Record) {
