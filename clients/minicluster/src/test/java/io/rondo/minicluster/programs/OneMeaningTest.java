@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs that could tell a batch from a stream, or a task from the whole job, give what a Java stream gives. */
+@SuppressWarnings({"ReferenceEquality", "UnnecessaryLambda"}) // the habits under test
 class OneMeaningTest {
     private static final int ROWS = 3000;
     private static final long SUM_OF_IDS = ROWS * (ROWS + 1L) / 2;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.Map;
 
 /** Compares the times of files with the start of the JVM, before which no class was loaded. */
@@ -51,7 +52,7 @@ final class JvmStart {
 
     private static boolean isLater(FileTime time) {
         Instant stored = time.toInstant();
-        Instant latest = stored.getNano() == 0 ? stored.plusSeconds(COARSEST_SECONDS) : stored;
+        Instant latest = stored.get(ChronoField.NANO_OF_SECOND) == 0 ? stored.plusSeconds(COARSEST_SECONDS) : stored;
         return !latest.isBefore(OF_PROCESS)
                 && latest.toEpochMilli() >= ManagementFactory.getRuntimeMXBean().getStartTime();
     }

@@ -86,7 +86,7 @@ public final class ObjectSteps {
         BitSet tied = new BitSet();
         for (int id : sameTask(last, step -> true).stream().toArray()) {
             Step step = plan.steps().get(id);
-            if (handedOn(step).stream().anyMatch(tied::get) || (step != last && first.test(step))) {
+            if (handedOn(step).stream().anyMatch(tied::get) || (step.id() != last.id() && first.test(step))) {
                 tied.set(id);
                 found.putIfAbsent(id, new ObjectStep(id, false, cause));
             }

@@ -35,6 +35,7 @@ public record Reasons(StageGraph graph) {
     }
 
     /** The shuffles that only hold records, or carry statistics, have no name. */
+    @SuppressWarnings("ReferenceEquality") // a step may have several shuffles with equal formats
     private static Optional<String> shuffle(Step step, Shuffle shuffle, Layouts layouts) {
         if (step.action() instanceof Action.Broadcast) {
             return Optional.of("broadcast");

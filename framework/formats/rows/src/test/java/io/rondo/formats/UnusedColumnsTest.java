@@ -287,8 +287,8 @@ class UnusedColumnsTest {
             ofRecords = e.getMessage();
         }
         String ofBatches = READ;
-        BitSet used = BitSet.valueOf(new long[] {random.nextLong() & random.nextLong()})
-                .get(0, components);
+        long half = random.nextLong();
+        BitSet used = BitSet.valueOf(new long[] {half & random.nextLong()}).get(0, components);
         try (var reader = format.open(file, file.slice(0, file.bytes.length))) {
             var batches = (BatchReader) reader;
             batches.select(used);

@@ -219,7 +219,7 @@ final class Catalogue {
     private void ofScalars(int n) {
         add(
                 map("plus", Long.class, Long.class, number -> number + n),
-                map("residue", Long.class, Integer.class, number -> (int) (number % (7 * n))),
+                map("residue", Long.class, Integer.class, number -> (int) (number % (7L * n))),
                 map("cents", Long.class, BigDecimal.class, number -> BigDecimal.valueOf(number, 2)),
                 map("itemOf", Long.class, Item.class, number -> new Item(shopOf(number), number)),
                 filter("notOne", Long.class, number -> number % n != 1),
