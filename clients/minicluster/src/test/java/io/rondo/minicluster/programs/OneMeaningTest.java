@@ -58,6 +58,10 @@ class OneMeaningTest {
             return row.id % 10 == 0 ? INVALID : new Hit(row.id);
         }
 
+        Hit plus(Hit other) {
+            return other == INVALID ? new Hit(id + 1) : new Hit(id + other.id);
+        }
+
         boolean isValid() {
             return this != INVALID;
         }
@@ -67,6 +71,10 @@ class OneMeaningTest {
         SEEN;
 
         private final long[] id = new long[1];
+    }
+
+    static final class Tally {
+        long rows;
     }
 
     static final class Remembering implements Mapper<Long, Row, Long, Row> {
@@ -105,6 +113,8 @@ class OneMeaningTest {
         SCRATCH_IN_AN_ENUM(SUM_OF_IDS),
         NUMBERING(SUM_OF_IDS),
         RUNNING_TOTAL(SUM_OF_IDS),
+        NUMBERING_IN_A_FIELD(SUM_OF_IDS),
+        CONSTANT_AROUND_A_COUNTER(VALID),
         FIRST_OF_EACH(7);
 
         final long expected;
@@ -128,6 +138,7 @@ class OneMeaningTest {
             invalid.add(Hit.INVALID);
             AtomicLong next = new AtomicLong();
             long[] total = {0};
+            Tally tally = new Tally();
             Set<Long> seen = new HashSet<>();
             return switch (habit) {
                 case CONSTANT -> counted(rows.map(Hit::of).filter(hit -> hit != Hit.INVALID));
@@ -159,6 +170,11 @@ class OneMeaningTest {
                 case NUMBERING -> added(rows.map(row -> new Hit(next.incrementAndGet() == row.id ? row.id : 0)));
                 case RUNNING_TOTAL ->
                     added(rows.map(row -> new Hit(total[0] += row.id)).top(1, Hit::id));
+                case NUMBERING_IN_A_FIELD -> added(rows.map(row -> new Hit(++tally.rows == row.id ? row.id : 0)));
+                case CONSTANT_AROUND_A_COUNTER ->
+                    counted(rows.map(Hit::of)
+                            .filter(hit -> next.incrementAndGet() > 0)
+                            .filter(Hit::isValid));
                 case FIRST_OF_EACH -> counted(rows.map(row -> row.id % 7).filter(seen::add));
             };
         }
@@ -207,6 +223,7 @@ class OneMeaningTest {
                                     .sortedBy(Hit::id)
                                     .filter(hit -> hit != none);
                         }
+                        case "folds" -> rows.map(Hit::of).groupBy(hit -> 0L).fold(Hit::plus);
                         case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
                         default ->
                             rows.map(Hit::of)
@@ -224,6 +241,18 @@ class OneMeaningTest {
         assertEquals(
                 LongStream.rangeClosed(1, ROWS).mapToObj(Long::toString).toList(), run(Sorts.class, "calls", "8k"));
         assertEquals(ROWS, CALLS.get());
+    }
+
+    @Test
+    void aComparisonThatMayBeAShortcutGetsAWarning() throws Exception {
+        long invalid = ROWS - VALID;
+        long sum = SUM_OF_IDS - 10 * invalid * (invalid + 1) / 2 + invalid;
+        assertEquals(List.of("" + sum), run(Sorts.class, "folds", "8k"));
+        TestJob strict = TestJob.of(Sorts.class, directory.resolve("rows.csv"), directory.resolve("out"), "folds")
+                .setting("rondo.fail-on-warning", true);
+        String warning =
+                assertThrows(Exception.class, () -> LocalJobRunner.run(strict)).getMessage();
+        assertTrue(warning.contains("Hit.INVALID.equals"), warning);
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.rondo.plan.codec;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -45,14 +48,16 @@ enum CollectionKind {
     private static final ClassValue<Boolean> OVERRIDES_RULES = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            boolean overrides = false;
+            List<Method> own = new ArrayList<>();
             Class<?> each = type;
             for (; !isOfJava(each); each = each.getSuperclass()) {
-                for (Method method : each.getDeclaredMethods()) {
-                    overrides |= !method.isBridge() && RULES.contains(method.getName());
-                }
+                own.addAll(List.of(each.getDeclaredMethods()));
             }
-            return overrides && each != Object.class && !Modifier.isAbstract(each.getModifiers());
+            Class<?> base = each;
+            // A method with narrower parameters overrides through its bridge.
+            return base != Object.class
+                    && !Modifier.isAbstract(base.getModifiers())
+                    && own.stream().anyMatch(method -> RULES.contains(method.getName()) && declares(base, method));
         }
     };
 
@@ -112,6 +117,14 @@ enum CollectionKind {
         return value instanceof SortedSet<?> set
                 ? set.comparator()
                 : keysOf(value).spliterator().getComparator();
+    }
+
+    private static boolean declares(Class<?> type, Method like) {
+        return type != null
+                && (Arrays.stream(type.getDeclaredMethods())
+                                .anyMatch(method -> method.getName().equals(like.getName())
+                                        && Arrays.equals(method.getParameterTypes(), like.getParameterTypes()))
+                        || declares(type.getSuperclass(), like));
     }
 
     private static boolean isOfJava(Class<?> type) {

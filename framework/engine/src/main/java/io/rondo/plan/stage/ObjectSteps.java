@@ -40,7 +40,14 @@ public final class ObjectSteps {
     /** In the order of their ids. */
     public static List<ObjectStep> of(JobPlan plan, PlanEffects effects) {
         ObjectSteps steps = new ObjectSteps(plan, effects);
-        plan.needed().stream().mapToObj(plan.steps()::get).forEach(steps::examine);
+        List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
+        needed.forEach(steps::examine);
+        // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
+        for (Step step : needed) {
+            if (mayCount(step) && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
+                steps.isolate(step, step.shown() + " depends on the records before");
+            }
+        }
         return List.copyOf(steps.found.values());
     }
 
@@ -58,9 +65,6 @@ public final class ObjectSteps {
                     step,
                     ObjectSteps::givesObjects,
                     step.shown() + " may compare references" + (own.isCertain() ? "" : " in code that cannot be seen"));
-        }
-        if (mayCount(step) && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
-            isolate(step, step.shown() + " depends on the records before");
         }
     }
 

@@ -137,7 +137,7 @@ final class StageCutter {
 
     /** A step's input, in stages that wait for the step's lookups. */
     private PlacedOperator withLookups(Step step, Supplier<Codec<Object>> pairs) {
-        PlacedOperator input = sizes.isAlone(step) ? inOneTask(step, pairs.get()) : input(step, 0);
+        PlacedOperator input = sizes.isAlone(step) ? inOneTask(step, pairs) : input(step, 0);
         Set<StageDraft> tables = tables(step);
         if (!StageDraft.mayWait(input.stages(), tables)) {
             Codec<Object> codec = pairs.get(); // refuses records that cannot travel
@@ -151,11 +151,10 @@ final class StageCutter {
         return input;
     }
 
-    /** The codec is asked for at any size, so that records which cannot travel are refused at any size. */
-    private PlacedOperator inOneTask(Step step, Codec<Object> pairs) {
+    private PlacedOperator inOneTask(Step step, Supplier<Codec<Object>> pairs) {
         PlacedOperator input = input(step, 0);
         boolean isOne = input.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
-        return isOne ? input : graph.hold(step, input, pairs, 1);
+        return isOne ? input : graph.hold(step, input, pairs.get(), 1);
     }
 
     /** Records from one shuffle keep its partitions, which the program may have chosen. */

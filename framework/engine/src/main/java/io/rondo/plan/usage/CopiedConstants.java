@@ -1,6 +1,7 @@
 package io.rondo.plan.usage;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.log.Warnings;
 import io.rondo.plan.codec.DataType;
 import io.rondo.plan.graph.Action;
 import io.rondo.plan.graph.Form;
@@ -16,6 +17,9 @@ import java.util.Set;
 /**
  * Refuses a plan that compares a record with a constant by {@code ==} after a shuffle or a join, through which the
  * constant itself may have come. What arrives there is a copy, so the comparison would silently be false.
+ *
+ * <p>Two cases only get a warning, since there the comparison is often a harmless shortcut: in a fold, as in
+ * {@code if (other == ZERO) return this}, and in a class that is no record, which a library may have generated.
  */
 public final class CopiedConstants {
     private CopiedConstants() {}
@@ -33,7 +37,7 @@ public final class CopiedConstants {
             }
             for (Constant constant : effects.of(step).constantsCompared()) {
                 if (copied.getOrDefault(constant, false)) {
-                    throw refusal(step, constant);
+                    report(step, constant);
                 }
             }
             effects.of(step).constantsPassed().forEach(constant -> copied.putIfAbsent(constant, false));
@@ -64,10 +68,16 @@ public final class CopiedConstants {
         return type.isAssignableFrom(record);
     }
 
-    private static IllegalPlan refusal(Step step, Constant constant) {
+    private static void report(Step step, Constant constant) {
         String remedy = constant instanceof Constant.InField ? "Write " + constant.name() + ".equals(…)" : "Use equals";
-        return new IllegalPlan(step.shown() + " compares a " + constant.type().getName() + " with " + constant.name()
+        String message = step.shown() + " compares a " + constant.type().getName() + " with " + constant.name()
                 + " by == or !=, after a shuffle or join that has made copies of the records. " + remedy
-                + ", or compare before that step.");
+                + ", or compare before that step.";
+        if (constant.type().isRecord()
+                && !(step.action() instanceof Action.Gather gather
+                        && gather.format().fold().isPresent())) {
+            throw new IllegalPlan(message);
+        }
+        Warnings.give(message);
     }
 }

@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -245,8 +246,7 @@ final class ReachableCode {
         }
         Field field = field(named, access.name);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
-        // Scala's objects are the same after a shuffle.
-        if (isFinal && losesIdentity(field.getType()) && !field.getName().equals("MODULE$")) {
+        if (isFinal && losesIdentity(field)) {
             effects.uses(new Constant.InField(field), inComparison);
         }
         if (access.getOpcode() == Opcodes.PUTSTATIC) {
@@ -258,8 +258,16 @@ final class ReachableCode {
         }
     }
 
-    private static boolean losesIdentity(Class<?> type) {
-        return !Enum.class.isAssignableFrom(type) && !KnownClasses.isOfJdk(type);
+    /** Enums, and the objects of Scala and Kotlin, are the same after a shuffle. */
+    private static boolean losesIdentity(Field constant) {
+        Class<?> type = constant.getType();
+        boolean isObject = constant.getName().equals("MODULE$")
+                || (constant.getName().equals("INSTANCE")
+                        && type == constant.getDeclaringClass()
+                        && Arrays.stream(type.getAnnotations())
+                                .anyMatch(
+                                        mark -> mark.annotationType().getName().equals("kotlin.Metadata")));
+        return !type.isEnum() && !KnownClasses.isOfJdk(type) && !isObject;
     }
 
     /** A static field is not read here, since that would initialise its class. It may hold what that would make. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.log.Warnings;
 import java.time.DayOfWeek;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -190,9 +191,37 @@ class SetsAndMapsTest {
     }
 
     @Test
+    void aPlainMapWithAnotherComparatorKeepsItsPresentOrderAndWarns() {
+        Map<String, Integer> byLength = filled(new TreeMap<>(BY_LENGTH));
+        for (Map<String, Integer> map : List.of(byLength, Collections.unmodifiableMap(byLength))) {
+            try (Warnings.Watch warnings = Warnings.watch(false)) {
+                assertEquals(
+                        "{a=1, bb=2, Ccc=3}",
+                        sent(Headers.class, new Headers(map, 0)).byName.toString());
+                assertTrue(warnings.given().toString().contains("loses its comparator"), warnings.given()::toString);
+            }
+        }
+    }
+
+    private static final class Counts extends HashMap<String, Integer> {
+        private static final long serialVersionUID = 1L;
+
+        void add(String word) {
+            merge(word, 1, Integer::sum);
+        }
+    }
+
+    @Test
+    void aMethodThatOverridesNothingIsNoRule() {
+        Counts counts = new Counts();
+        counts.add("a");
+        for (Headers back : both(Headers.class, new Headers(counts, 0))) {
+            assertEquals(Map.of("a", 1), back.byName);
+        }
+    }
+
+    @Test
     void whatCannotBeSentIsRefusedWithClassCauseAndRemedy() {
-        assertRefused(new TreeMap<>(BY_LENGTH), "java.util.TreeMap", "comparator", "LinkedHashMap");
-        assertRefused(Collections.unmodifiableMap(new TreeMap<>(BY_LENGTH)), "UnmodifiableMap", "comparator");
         assertRefused(new IdentityHashMap<>(), "java.util.IdentityHashMap", "identity", "LinkedHashMap");
         assertRefused(new Latest(), "Latest", "rules of its own");
         assertRefused(new Caseless(), "Caseless", "rules of its own");
