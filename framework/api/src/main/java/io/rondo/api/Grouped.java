@@ -97,7 +97,10 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
         throw LaterSteps.missing(this, "rowNumber");
     }
 
-    /** Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4. */
+    /**
+     * Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4. To find them,
+     * this and {@link #denseRank} call the ordering function a second time for each value.
+     */
     default <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
         throw LaterSteps.missing(this, "rank");
     }
