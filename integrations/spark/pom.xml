@@ -184,7 +184,7 @@
                 <filter>
                   <artifact>io.rondo:rondo-dfs-hadoop</artifact>
                   <excludes>
-                    <exclude>META-INF/services/io.rondo.plan.storage.Storage</exclude>
+                    <exclude>META-INF/services/io.rondo.engine.data.storage.Storage</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -72,12 +72,12 @@ class ArchitectureTest {
             new Confinement(
                     "ASM",
                     List.of("org.objectweb.asm.."),
-                    "io.rondo.engine.legacy",
-                    "io.rondo.engine.hadoop",
-                    "io.rondo.plan.bytecode",
-                    "io.rondo.plan.usage",
-                    "io.rondo.plan.loop"),
-            new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.plan.aggregate"),
+                    "io.rondo.engine.planned.legacy",
+                    "io.rondo.engine.planned.hadoop",
+                    "io.rondo.engine.data.bytecode",
+                    "io.rondo.engine.planned.usage",
+                    "io.rondo.engine.data.loop"),
+            new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.engine.recorded.aggregate"),
             new Confinement("TPC-H's generator", List.of("io.trino.tpch.."), "io.rondo.examples.tpch"),
             new Confinement("Prometheus", List.of("io.prometheus.."), "io.rondo.command.monitoring"),
             new Confinement("Kryo", List.of("com.esotericsoftware.."), "io.rondo.kryo"),
@@ -214,6 +214,25 @@ class ArchitectureTest {
                             .resideInAnyPackage(later)
                             .as(layer.name() + " depends on no directory after it"));
         });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theEngineFollowsTheWayOfAProgram() {
+        List<String> way = Stream.of("data", "recorded", "planned", "executed")
+                .map(part -> "io.rondo.engine." + part + "..")
+                .toList();
+        return way.stream()
+                .map(part -> rule(
+                        part,
+                        classes()
+                                .that()
+                                .resideInAPackage(part)
+                                .should()
+                                .onlyDependOnClassesThat(resideOutsideOfPackages("io.rondo.engine..")
+                                        .or(JavaClass.Predicates.resideInAnyPackage(
+                                                way.subList(0, way.indexOf(part) + 1)
+                                                        .toArray(String[]::new))))
+                                .as(part + " depends on no later part of the engine")));
     }
 
     @Test

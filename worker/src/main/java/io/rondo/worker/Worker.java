@@ -17,7 +17,7 @@ import io.rondo.commit.output.OutputActionRunner;
 import io.rondo.commit.output.StepSupervisor;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;

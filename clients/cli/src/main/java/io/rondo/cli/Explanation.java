@@ -11,14 +11,15 @@ import io.rondo.client.engine.Engine;
 import io.rondo.command.Printout;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.News;
-import io.rondo.engine.planner.PathResolution;
-import io.rondo.engine.planner.PositionDirectory;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.News;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
-import io.rondo.plan.stage.StageGraph;
-import io.rondo.plan.storage.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,14 +36,16 @@ final class Explanation {
             return withoutCluster(request);
         }
         try (Engine cluster = ClusterEngine.connect(settings)) {
-            return printout(new JobPlanner(cluster::storage, cluster.paths()), request);
+            return printout(new JobPlanner(cluster::storage, cluster.paths(), KeySampler::withRanges), request);
         }
     }
 
     /** For a job in this process or on Spark. */
     static Printout withoutCluster(JobRequest request) {
         Storages storages = Storages.withoutStore();
-        return printout(new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true)), request);
+        return printout(
+                new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true), KeySampler::withRanges),
+                request);
     }
 
     private static Storage outsideStore(String uri, Storages storages) {

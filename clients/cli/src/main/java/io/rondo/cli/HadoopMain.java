@@ -6,7 +6,7 @@ import io.rondo.base.integration.Integrations;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.MainLauncher;
 import io.rondo.command.Command.UsageException;
-import io.rondo.engine.planner.MainMethods;
+import io.rondo.engine.planned.job.MainMethods;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

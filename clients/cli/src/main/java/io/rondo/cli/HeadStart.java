@@ -2,7 +2,7 @@ package io.rondo.cli;
 
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.plan.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;

@@ -17,7 +17,7 @@ import io.rondo.commit.run.RunSites;
 import io.rondo.commit.run.Sinks;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.config.SettingKey;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.ForwardingEngine;
-import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planned.job.JobRequest;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Gives each job of a workflow a directory of its own within that of {@code --rejects}, since each commits its own. */

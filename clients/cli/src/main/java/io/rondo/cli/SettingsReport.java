@@ -6,7 +6,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.text.JsonObject;
 import io.rondo.command.Printout;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
-import io.rondo.plan.io.Passwords;
+import io.rondo.engine.planned.io.Passwords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.Jobs;
 import io.rondo.client.Workflow;
 import io.rondo.command.ExitCode;
-import io.rondo.engine.planner.MissingClass;
+import io.rondo.engine.planned.job.MissingClass;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;

@@ -128,7 +128,7 @@ class NewJobTest {
             assertEquals(
                     0,
                     jar.stream()
-                            .filter(entry -> entry.getName().startsWith("io/rondo/plan"))
+                            .filter(entry -> entry.getName().matches("io/rondo/(plan|engine)/.*"))
                             .count());
         }
 

@@ -11,7 +11,7 @@ import io.rondo.api.Text;
 import io.rondo.base.security.Secrets;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.Networks;

@@ -1,10 +1,10 @@
 package io.rondo.client;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.DataType;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

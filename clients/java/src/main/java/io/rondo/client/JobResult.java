@@ -1,6 +1,6 @@
 package io.rondo.client;
 
-import io.rondo.plan.CounterNames;
+import io.rondo.engine.recorded.CounterNames;
 import java.util.Map;
 
 /**

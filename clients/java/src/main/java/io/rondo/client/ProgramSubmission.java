@@ -2,7 +2,7 @@ package io.rondo.client;
 
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
-import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planned.job.LoadedProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.rondo.client;
 
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.rondo.client;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
+import io.rondo.engine.recorded.RecordTypes;
+import io.rondo.engine.recorded.TypedFiles;
 import io.rondo.formats.avro.StoredRecords;
-import io.rondo.plan.RecordTypes;
-import io.rondo.plan.TypedFiles;
 import java.util.List;
 
 /** Stored records, as the client holds them or as a task gets them. */

@@ -40,7 +40,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageRequest;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;

@@ -8,7 +8,7 @@ import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.local.TestJob;
-import io.rondo.engine.planner.JobClassLoader;
+import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;

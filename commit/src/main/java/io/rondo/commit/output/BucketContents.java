@@ -1,12 +1,12 @@
 package io.rondo.commit.output;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.planner.ListedFiles;
-import io.rondo.engine.planner.ListedFiles.Listed;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage.Content;
+import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.planned.job.ListedFiles;
+import io.rondo.engine.planned.job.ListedFiles.Listed;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
-import io.rondo.plan.storage.BucketLayout;
-import io.rondo.plan.storage.BucketStorage.Content;
-import io.rondo.plan.storage.Storage.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.rondo.commit.output;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.BucketStorage.PendingFile;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.rondo.commit.output;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
-import io.rondo.plan.storage.OutputStorage;
-import io.rondo.plan.storage.Storage.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@ package io.rondo.commit.output;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.OutputStorage;
-import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.time.Clock;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.BucketStorage.Content;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.rondo.commit.run;
 
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.DirectoryOutput;
-import io.rondo.plan.storage.BucketLayout;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.BucketStorage.Content;
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage.Content;
+import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.rondo.commit.run;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
-import io.rondo.plan.io.ConnectorFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.time.Clock;
-import io.rondo.plan.storage.OutputStorage;
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.rondo.commit.run;
 
 import io.rondo.base.disk.Disk;
 import io.rondo.base.time.Clock;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.rondo.commit.run;
 
 import io.rondo.base.disk.Disk;
 import io.rondo.base.time.Clock;
-import io.rondo.engine.storage.Mount;
+import io.rondo.engine.data.disk.Mount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -26,7 +26,7 @@ public record RunRecord(
         Map<Integer, SinkGroup> sinks,
         ProgramCode program,
         boolean argumentsWithheld) {
-    /** @param identity a digest of {@link io.rondo.plan.io.Participant#identity} */
+    /** @param identity a digest of {@link io.rondo.engine.planned.io.Participant#identity} */
     public record SinkGroup(String name, String identity) {}
 
     ForeignOutput.Owner owner() {

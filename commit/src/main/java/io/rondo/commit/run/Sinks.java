@@ -1,16 +1,16 @@
 package io.rondo.commit.run;
 
 import io.rondo.commit.run.RunRecord.SinkGroup;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.LoadedProgram;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.submit.Artifacts;
-import io.rondo.plan.Plans;
-import io.rondo.plan.graph.JobPlan;
-import io.rondo.plan.io.Participant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

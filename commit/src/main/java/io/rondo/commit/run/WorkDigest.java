@@ -1,13 +1,13 @@
 package io.rondo.commit.run;
 
 import io.rondo.api.io.FileSlice;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
-import io.rondo.plan.InputSplit;
-import io.rondo.plan.io.Passwords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.commit.output.StepSupervisor;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

@@ -8,7 +8,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput.Owner;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.nio.file.Files;

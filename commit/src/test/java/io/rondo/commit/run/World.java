@@ -18,11 +18,12 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.base.config.Settings;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.JobPlanner.PlannedJob;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.LoadedProgram;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -252,8 +253,8 @@ final class World implements Clock {
                         SETTINGS,
                         overwrite ? SaveMode.OVERWRITE : mode);
                 RunStart start = new RunStart(sites, lastStep);
-                PlannedJob job =
-                        new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, output -> {}, start);
+                PlannedJob job = new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                        .plan(request, output -> {}, start);
                 if (planningFails) {
                     throw new IOException("the input is not mounted");
                 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.local.TestJob;
 import io.rondo.commit.output.ForeignOutput;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.iceberg.Lake.Job;
-import io.rondo.plan.storage.JobStorages;
-import io.rondo.plan.storage.OutputStorage;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,10 +1,10 @@
 package io.rondo.iceberg;
 
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.OpenCatalog;
-import io.rondo.plan.storage.JobStorages;
-import io.rondo.plan.storage.Storage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;

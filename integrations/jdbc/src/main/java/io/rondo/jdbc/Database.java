@@ -1,7 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.executed.connector.Connectors;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.plan.io.Passwords;
+import io.rondo.engine.planned.io.Passwords;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Split;
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.executed.connector.Connectors;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;

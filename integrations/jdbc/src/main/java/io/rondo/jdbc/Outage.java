@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.executed.connector.Connectors;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.connector.Connectors;
+import io.rondo.engine.executed.connector.Connectors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;

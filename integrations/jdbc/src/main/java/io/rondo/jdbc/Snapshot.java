@@ -1,8 +1,8 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.connector.Connectors;
-import io.rondo.engine.connector.HeldResources;
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.executed.connector.HeldResources;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.rondo.s3;
 
-import io.rondo.plan.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrant;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.rondo.s3;
 
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.rondo.s3;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketStorage.PendingFile;
-import io.rondo.plan.storage.BucketStorage.Upload;
+import io.rondo.engine.data.storage.BucketStorage.PendingFile;
+import io.rondo.engine.data.storage.BucketStorage.Upload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.rondo.s3;
 
 import io.rondo.base.security.PrivateFiles;
-import io.rondo.plan.storage.BucketGrant;
-import io.rondo.plan.storage.BucketGrants;
-import io.rondo.plan.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrants;
+import io.rondo.engine.data.storage.BucketStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

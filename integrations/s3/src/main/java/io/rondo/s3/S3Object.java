@@ -1,7 +1,7 @@
 package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketStorage.Content;
+import io.rondo.engine.data.storage.BucketStorage.Content;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,6 +1,6 @@
 package io.rondo.s3;
 
-import io.rondo.plan.storage.BucketStorage.Upload;
+import io.rondo.engine.data.storage.BucketStorage.Upload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.security.PrivateFiles;
-import io.rondo.plan.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.spark.shared.SparkMain;
 import io.rondo.spark.shared.StageRdd;

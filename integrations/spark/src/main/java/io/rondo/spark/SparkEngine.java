@@ -11,18 +11,19 @@ import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.commit.run.RunSites;
 import io.rondo.commit.run.RunStart;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.JobPlanner.PlannedJob;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.PathResolution;
-import io.rondo.engine.planner.PlannedOutput;
-import io.rondo.engine.planner.ReducerCount;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.PlannedOutput;
+import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.Storage;
 import io.rondo.spark.task.SparkStorages;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -118,7 +119,8 @@ public final class SparkEngine implements Engine {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
-            return new JobPlanner(this::storage, paths()).plan(request, this::requireWritable, start);
+            return new JobPlanner(this::storage, paths(), KeySampler::withRanges)
+                    .plan(request, this::requireWritable, start);
         } catch (RondoException e) {
             throw withAdviceForSpark(e);
         } finally {

@@ -1,13 +1,13 @@
 package io.rondo.spark;
 
-import io.rondo.engine.planner.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.stage.Stage;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.plan.stage.Shuffle;
-import io.rondo.plan.stage.Stage;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.task.JobDescription;

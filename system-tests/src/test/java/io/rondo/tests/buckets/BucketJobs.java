@@ -18,12 +18,19 @@ import io.rondo.commit.run.Recovered;
 import io.rondo.commit.run.Recovery;
 import io.rondo.commit.run.RunSites;
 import io.rondo.commit.run.RunStart;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.LoadedProgram;
-import io.rondo.engine.planner.PathResolution;
-import io.rondo.engine.planner.WholeFiles;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage.PendingFile;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.executed.io.PartitionedWriter;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -32,12 +39,6 @@ import io.rondo.jobmaster.client.protocol.TaskManifest.OutputFiles;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.plan.graph.JobPlan;
-import io.rondo.plan.io.PartitionedWriter;
-import io.rondo.plan.storage.BucketLayout;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.BucketStorage.PendingFile;
-import io.rondo.plan.storage.JobStorages;
 import io.rondo.s3.S3Storage;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -121,8 +122,8 @@ final class BucketJobs {
         RunStart start = new RunStart(new RunSites(uri -> storage, settings, Clock.SYSTEM), Runnable::run);
         try (LoadedProgram program = LoadedProgram.load(List.of(), type.getName())) {
             JobRequest request = JobRequest.of(program, arguments, List.of(), Map.of(), SETTINGS, true);
-            JobPlanner.PlannedJob job =
-                    new JobPlanner(uri -> storage, new PathResolution(true)).plan(request, target -> {}, start);
+            JobPlanner.PlannedJob job = new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                    .plan(request, target -> {}, start);
             JobSubmission submission = JobPreparation.submission(request, job, new Artifacts(null, true));
             start.done(submission);
             try (DriverCommit commit = start.commit(submission)) {

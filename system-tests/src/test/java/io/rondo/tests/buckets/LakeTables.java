@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Dataset;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.iceberg.Iceberg;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.StorageIo;
-import io.rondo.plan.storage.JobStorages;
 import io.rondo.testing.postgres.Postgres;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.fault.FaultPoint;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.LoadedProgram;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;

@@ -7,7 +7,7 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.base.log.ProcessLog;
-import io.rondo.engine.connector.HeldResources;
+import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import java.util.ArrayList;
 import java.util.List;

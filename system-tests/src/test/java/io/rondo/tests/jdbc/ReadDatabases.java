@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import io.rondo.engine.connector.HeldResources;
+import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.io.IOException;

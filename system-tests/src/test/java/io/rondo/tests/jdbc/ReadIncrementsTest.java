@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.position.SourceTexts;
+import io.rondo.engine.planned.position.SourceTexts;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.database.Clients;
 import io.rondo.tests.jdbc.Databases.Kind;

@@ -12,7 +12,7 @@ import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.client.Job;
 import io.rondo.client.Rondo;
-import io.rondo.engine.connector.HeldResources;
+import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;

@@ -8,7 +8,7 @@ import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.client.Rondo;
 import io.rondo.client.engine.ReproducibleJar;
-import io.rondo.engine.planner.JobClassLoader;
+import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.jdbc.Jdbc;
 import java.io.File;
 import java.lang.management.ManagementFactory;

@@ -1,8 +1,8 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.loop.Cursor;
-import io.rondo.plan.operator.BatchHost;
-import io.rondo.plan.stage.Shuffle;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.planned.stage.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.worker.shuffle.Fetcher;

@@ -3,7 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;

@@ -2,9 +2,9 @@ package io.rondo.worker.attempt;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.plan.storage.JobStorages;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.time.Duration;

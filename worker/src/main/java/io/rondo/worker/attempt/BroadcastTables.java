@@ -1,7 +1,7 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.operator.BatchHost;
-import io.rondo.plan.table.Crew;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.table.Crew;
 import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

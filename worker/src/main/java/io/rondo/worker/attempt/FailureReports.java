@@ -4,15 +4,15 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
-import io.rondo.engine.loading.Organisations;
-import io.rondo.engine.planner.MissingClass;
+import io.rondo.engine.executed.io.RefusedDirectory;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.job.MissingClass;
+import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.engine.recorded.pipe.CommandFailed;
+import io.rondo.engine.recorded.reject.TooManyRejects;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
-import io.rondo.plan.io.ConnectorFailure;
-import io.rondo.plan.io.RefusedDirectory;
-import io.rondo.plan.pipe.CommandFailed;
-import io.rondo.plan.reject.TooManyRejects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -40,6 +40,11 @@ final class FailureReports {
     /** The classes that run a task of Hadoop. */
     private static final Pattern HADOOP = Pattern.compile(
             "(org\\.apache\\.hadoop\\.(mapred|mapreduce|security|util)|io\\.rondo\\.mapreduce\\.shuffle)\\..*");
+
+    /** The packages that call the user's functions, formats and codecs. */
+    private static final Pattern CALLERS_OF_FUNCTIONS = Pattern.compile("io\\.rondo\\.(plan|engine\\.(recorded"
+            + "|data\\.(codec|batch|bytecode|loop|shuffle|storage)|planned\\.(stage|usage|io)"
+            + "|executed\\.(task|operator|table|io)))\\.");
 
     private final String memoryAdvice;
 
@@ -142,8 +147,8 @@ final class FailureReports {
                 || Arrays.stream(e.getStackTrace())
                         .filter(frame -> !isJava(frame))
                         .limit(1)
-                        .anyMatch(frame -> frame.getClassName().startsWith("io.rondo.plan.task.")
-                                || frame.getClassName().startsWith("io.rondo.plan.table."));
+                        .anyMatch(frame -> frame.getClassName().startsWith("io.rondo.engine.executed.task.")
+                                || frame.getClassName().startsWith("io.rondo.engine.executed.table."));
     }
 
     /** Whether user code threw the exception outside of {@link UserCode#call}: in a format, codec or partitioner. */
@@ -170,7 +175,11 @@ final class FailureReports {
 
     private static boolean isEngine(StackTraceElement frame) {
         String[] parts = frame.getClassName().split("\\.", 4);
-        return parts.length > 3 && parts[0].equals("io") && parts[1].equals("rondo") && ENGINE.contains(parts[2]);
+        return parts.length > 3
+                && parts[0].equals("io")
+                && parts[1].equals("rondo")
+                && ENGINE.contains(parts[2])
+                && !isOfPlan(frame);
     }
 
     private static boolean isFull(Throwable e) {
@@ -210,8 +219,9 @@ final class FailureReports {
      * nothing.
      */
     private static boolean isOfPlan(StackTraceElement frame) {
-        return Stream.of("io.rondo.plan.", "io.rondo.mapreduce.task.", "io.rondo.mapreduce.program.")
-                .anyMatch(frame.getClassName()::startsWith);
+        return CALLERS_OF_FUNCTIONS.matcher(frame.getClassName()).lookingAt()
+                || Stream.of("io.rondo.mapreduce.task.", "io.rondo.mapreduce.program.")
+                        .anyMatch(frame.getClassName()::startsWith);
     }
 
     /** The exception and its causes, each with the first frames of its trace. */

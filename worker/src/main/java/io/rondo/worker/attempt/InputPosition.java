@@ -1,8 +1,8 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.text.Excerpt;
-import io.rondo.plan.batch.Column;
-import io.rondo.plan.loop.Cursor;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.planner.HadoopClassLoader;
-import io.rondo.engine.planner.JobClassLoader;
-import io.rondo.engine.planner.SubmitterClasses;
+import io.rondo.engine.planned.job.HadoopClassLoader;
+import io.rondo.engine.planned.job.JobClassLoader;
+import io.rondo.engine.planned.job.SubmitterClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.shuffle.BroadcastTable;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.plan.shuffle.BroadcastTable;
-import io.rondo.plan.stage.Shuffle;
-import io.rondo.plan.stage.StageGraph;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,15 +1,15 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.merge.MergedRecords;
-import io.rondo.engine.merge.ParallelMerge;
-import io.rondo.engine.merge.ReduceInput;
-import io.rondo.engine.resources.AttemptTimer;
-import io.rondo.engine.resources.DataSettings;
-import io.rondo.engine.segment.SegmentSource;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.merge.MergedRecords;
+import io.rondo.engine.executed.merge.ParallelMerge;
+import io.rondo.engine.executed.merge.ReduceInput;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.planned.stage.Operation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
-import io.rondo.plan.shuffle.ShuffleShape;
-import io.rondo.plan.stage.Operation;
-import io.rondo.plan.task.Pipeline;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.DataType;
-import io.rondo.plan.graph.OutputPlan;
-import io.rondo.plan.shuffle.ShuffleShape;
-import io.rondo.plan.stage.Operation;
-import io.rondo.plan.stage.Operator;
-import io.rondo.plan.stage.Shuffle;
-import io.rondo.plan.stage.StageGraph;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.planned.stage.Operation;
+import io.rondo.engine.planned.stage.Operator;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.recorded.graph.OutputPlan;
 import java.util.Optional;
 
 /**

@@ -2,10 +2,10 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.planner.PositionDirectory;
-import io.rondo.engine.position.Position;
-import io.rondo.engine.position.PositionPiece;
-import io.rondo.plan.io.OutputHost;
+import io.rondo.engine.executed.io.OutputHost;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.position.PositionPiece;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.engine.merge.MergedBytes;
-import io.rondo.engine.resources.AttemptTimer;
-import io.rondo.engine.resources.DataSettings;
-import io.rondo.engine.segment.SegmentCursor;
-import io.rondo.plan.shuffle.RawPartition;
-import io.rondo.plan.stage.Shuffle;
-import io.rondo.plan.task.Pipeline;
+import io.rondo.engine.data.shuffle.RawPartition;
+import io.rondo.engine.executed.merge.MergedBytes;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentCursor;
+import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.planned.stage.Shuffle;
 import java.io.IOException;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.storage.LocalStorage;
-import io.rondo.plan.CounterNames;
-import io.rondo.plan.storage.Storage;
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.recorded.CounterNames;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.rondo.worker.attempt;
 
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.commit.output.ChosenManifests;
+import io.rondo.engine.planned.io.Participant;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.plan.io.Participant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,16 +2,16 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.io.SplitReader;
+import io.rondo.engine.executed.operator.BatchSource;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
-import io.rondo.plan.CounterNames;
-import io.rondo.plan.InputSplit;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
-import io.rondo.plan.graph.InputPlan;
-import io.rondo.plan.io.SplitReader;
-import io.rondo.plan.operator.BatchSource;
-import io.rondo.plan.task.Pipeline;
 import java.util.Map;
 
 /** The input of a map task: the records of its split. */

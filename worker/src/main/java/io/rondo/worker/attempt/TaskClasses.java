@@ -1,7 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.hadoop.SlotClassLoader;
+import io.rondo.engine.planned.hadoop.SlotClassLoader;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.task.Pipeline;
+import io.rondo.engine.executed.task.Pipeline;
 import java.util.Map;
 
 /** Gives a task's records to its pipeline. */

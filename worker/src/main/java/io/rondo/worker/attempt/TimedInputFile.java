@@ -2,7 +2,7 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;
-import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.io.OutputFile;
-import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import java.io.IOException;
 
 /** An output file that measures the time of its writes. */

@@ -1,8 +1,8 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.resources.AttemptTimer;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import java.io.IOException;
 import java.util.BitSet;
 

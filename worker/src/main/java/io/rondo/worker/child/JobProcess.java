@@ -14,7 +14,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;

@@ -3,7 +3,7 @@ package io.rondo.worker.child;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.rondo.worker.child;
 
-import io.rondo.engine.segment.MapOutput;
+import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.worker.child.ToChild.MapOutputFile;
 import io.rondo.worker.shuffle.MapOutputRegistry;

@@ -2,11 +2,11 @@ package io.rondo.worker.child;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.security.Bundle;
-import io.rondo.engine.segment.MapOutput;
+import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
-import io.rondo.plan.storage.BucketGrant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.rondo.worker.host;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.plan.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrant;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

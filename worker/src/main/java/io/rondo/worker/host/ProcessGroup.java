@@ -1,6 +1,6 @@
 package io.rondo.worker.host;
 
-import io.rondo.plan.pipe.Watchdog;
+import io.rondo.engine.recorded.pipe.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.engine.segment.RefilledStream;
+import io.rondo.engine.executed.segment.RefilledStream;
 import java.io.IOException;
 import java.io.InputStream;
 import net.jpountz.lz4.LZ4Compressor;

@@ -1,6 +1,6 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.engine.resources.WorkerMemory;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

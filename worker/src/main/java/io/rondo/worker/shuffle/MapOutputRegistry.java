@@ -1,6 +1,6 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.engine.segment.MapOutput;
+import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.engine.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

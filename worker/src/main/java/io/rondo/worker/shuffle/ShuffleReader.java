@@ -1,6 +1,6 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.engine.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.io.Closeable;

@@ -1,7 +1,7 @@
 package io.rondo.worker.shuffle;
 
 import io.rondo.base.wire.Wire;
-import io.rondo.engine.segment.MapOutput;
+import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import java.util.List;
 

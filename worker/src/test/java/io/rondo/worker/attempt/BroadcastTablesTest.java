@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rondo.plan.operator.BatchHost;
-import io.rondo.plan.table.Crew;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.table.Crew;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;

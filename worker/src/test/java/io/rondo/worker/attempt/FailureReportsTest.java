@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.resources.AttemptTimer;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.plan.batch.BatchWriter;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.DataType;
-import io.rondo.plan.graph.StepTypes;
 import io.rondo.program.Helper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +100,7 @@ class FailureReportsTest {
         assertEquals(
                 ErrorKind.RETRYABLE,
                 report(new UserCode.Failed(thrownBy(
-                                "io.rondo.engine.merge.ReduceInput",
+                                "io.rondo.engine.executed.merge.ReduceInput",
                                 new UncheckedIOException("broken", new IOException("x")))))
                         .kind());
         assertEquals(ErrorKind.RETRYABLE, report(new IOException("x")).kind());
@@ -339,7 +339,7 @@ class FailureReportsTest {
     @Test
     void codecsRefuseValuesOfOtherTypes() {
         @SuppressWarnings({"unchecked", "rawtypes"})
-        io.rondo.plan.codec.Codec<Object> longs = (io.rondo.plan.codec.Codec) Codecs.value(Long.class);
+        io.rondo.engine.data.codec.Codec<Object> longs = (io.rondo.engine.data.codec.Codec) Codecs.value(Long.class);
         assertThrows(RuntimeException.class, () -> longs.write("text", new ByteOutput(16)));
         assertFalse(attempt.cancelled());
     }

@@ -11,7 +11,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
 import io.rondo.cli.source.ProgramPacker.Packed;
-import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planned.job.LoadedProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

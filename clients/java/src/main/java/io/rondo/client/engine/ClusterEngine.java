@@ -7,13 +7,13 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.protocol.UserIdentity;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
-import io.rondo.plan.storage.Storage;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.rondo.client.engine;
 
 import io.rondo.base.config.Settings;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.plan.storage.Storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

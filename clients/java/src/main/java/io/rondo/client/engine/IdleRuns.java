@@ -1,11 +1,11 @@
 package io.rondo.client.engine;
 
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.NothingNew;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.NothingNew;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
-import io.rondo.plan.CounterNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

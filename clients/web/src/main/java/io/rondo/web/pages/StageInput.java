@@ -4,10 +4,10 @@ import static io.rondo.base.text.Quantities.count;
 import static io.rondo.base.text.Quantities.decimal;
 
 import io.rondo.base.text.Quantities;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import io.rondo.jobmaster.client.protocol.StageKind;
-import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

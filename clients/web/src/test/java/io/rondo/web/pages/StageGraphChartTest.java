@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.profile.JobProfiler;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
@@ -19,7 +20,6 @@ import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.StepDescription;
-import io.rondo.plan.CounterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

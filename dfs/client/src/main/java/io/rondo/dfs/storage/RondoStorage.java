@@ -11,7 +11,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.plan.storage.WritableStorage;
+import io.rondo.engine.data.storage.WritableStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

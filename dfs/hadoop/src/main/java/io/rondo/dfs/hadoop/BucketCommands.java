@@ -1,7 +1,7 @@
 package io.rondo.dfs.hadoop;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketStorage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

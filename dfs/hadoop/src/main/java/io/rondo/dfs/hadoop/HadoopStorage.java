@@ -3,7 +3,7 @@ package io.rondo.dfs.hadoop;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
-import io.rondo.plan.storage.OutputStorage;
+import io.rondo.engine.data.storage.OutputStorage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.ref.Reference;

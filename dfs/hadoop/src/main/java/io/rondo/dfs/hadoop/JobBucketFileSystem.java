@@ -1,8 +1,8 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.plan.storage.BucketLayout;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

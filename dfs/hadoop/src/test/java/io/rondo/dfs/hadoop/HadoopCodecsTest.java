@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.RecordReader;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.plan.format.TextLines;
-import io.rondo.plan.storage.Storage;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
-import io.rondo.plan.storage.OutputStorage;
-import io.rondo.plan.storage.Storage.Entry;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;

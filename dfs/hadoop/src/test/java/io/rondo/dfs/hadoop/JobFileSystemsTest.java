@@ -3,7 +3,7 @@ package io.rondo.dfs.hadoop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rondo.plan.storage.JobStorages;
+import io.rondo.engine.data.storage.JobStorages;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,7 +1,7 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.engine.storage.LocalStorage;
-import io.rondo.plan.storage.OutputStorage;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.OutputStorage;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.NoCodecException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.RecordWriter;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.parquet.LibraryReader;
 import io.rondo.formats.parquet.ParquetEncoding;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.batch.BatchWriter;
-import io.rondo.plan.batch.Column;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;

@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
+import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.row.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.Configurable;
-import io.rondo.plan.reject.RejectingReader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.plan.batch.BatchReader;
+import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

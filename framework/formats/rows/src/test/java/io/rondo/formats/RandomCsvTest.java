@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.InputFormat;
+import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.plan.reject.RejectingReader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.InputFormat;
+import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.plan.reject.RejectingReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;

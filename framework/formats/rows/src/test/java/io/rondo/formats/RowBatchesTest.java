@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Input;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.csv.CsvOptions;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;

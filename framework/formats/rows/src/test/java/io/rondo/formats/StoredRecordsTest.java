@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.formats.avro.StoredRecords;
-import io.rondo.plan.codec.DataType;
 import io.rondo.plan.compress.UnreadableInput;
 import java.math.BigDecimal;
 import java.time.Instant;

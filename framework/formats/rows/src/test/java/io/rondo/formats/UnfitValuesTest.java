@@ -3,9 +3,9 @@ package io.rondo.formats;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Input;
+import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.parquet.Where;
-import io.rondo.plan.reject.RejectingReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.InputFormat;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.Where;
 import io.rondo.formats.row.Decimal;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -2,9 +2,9 @@ package io.rondo.testing.driver;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
-import io.rondo.plan.Generics;
-import io.rondo.plan.codec.DataType;
-import io.rondo.plan.local.LocalShuffle;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.executed.local.LocalShuffle;
+import io.rondo.engine.recorded.Generics;
 import io.rondo.testing.driver.RecordingContext.Given;
 import java.util.ArrayList;
 import java.util.List;

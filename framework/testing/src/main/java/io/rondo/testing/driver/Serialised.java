@@ -1,11 +1,11 @@
 package io.rondo.testing.driver;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.NoCodecException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.rondo.testing.driver;
 
 import io.rondo.api.Combiner;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.DataType;
-import io.rondo.plan.local.LocalShuffle;
-import io.rondo.plan.shuffle.ShuffleShape;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.local.LocalShuffle;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.rondo.iceberg.catalog;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.plan.io.Passwords;
+import io.rondo.engine.planned.io.Passwords;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

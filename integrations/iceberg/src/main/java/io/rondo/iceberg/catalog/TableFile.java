@@ -2,8 +2,8 @@ package io.rondo.iceberg.catalog;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.RondoException;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.Storage;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.Storage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

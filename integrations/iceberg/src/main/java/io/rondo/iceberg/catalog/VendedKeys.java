@@ -2,10 +2,10 @@ package io.rondo.iceberg.catalog;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.integration.Integrations;
-import io.rondo.plan.storage.BucketGrant;
-import io.rondo.plan.storage.BucketGrants;
-import io.rondo.plan.storage.BucketStorage;
-import io.rondo.plan.storage.Storage;
+import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrants;
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.Storage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

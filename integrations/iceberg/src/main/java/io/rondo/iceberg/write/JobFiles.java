@@ -1,7 +1,7 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.iceberg.catalog.StorageIo;
-import io.rondo.plan.storage.BucketStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

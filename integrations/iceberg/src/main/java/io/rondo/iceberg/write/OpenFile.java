@@ -1,11 +1,11 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.parquet.ParquetEncoding;
 import io.rondo.formats.parquet.write.FileField;
 import io.rondo.formats.parquet.write.RowGroupWriter;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.rondo.mapreduce.client;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.connector.Connectors;
-import io.rondo.engine.hadoop.DirectWrites;
-import io.rondo.engine.hadoop.ProgramCode;
-import io.rondo.engine.hadoop.SharedStatics;
-import io.rondo.engine.loading.Organisations;
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.hadoop.DirectWrites;
+import io.rondo.engine.planned.hadoop.ProgramCode;
+import io.rondo.engine.planned.hadoop.SharedStatics;
+import io.rondo.engine.planned.loading.Organisations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -11,7 +11,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.engine.connector.OutputLost;
+import io.rondo.engine.executed.connector.OutputLost;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.List;

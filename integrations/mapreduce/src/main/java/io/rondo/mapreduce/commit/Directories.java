@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.commit;
 
-import io.rondo.plan.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketLayout;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

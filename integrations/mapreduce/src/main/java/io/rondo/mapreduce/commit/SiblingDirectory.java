@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.plan.storage.HiddenNames;
+import io.rondo.engine.data.storage.HiddenNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;

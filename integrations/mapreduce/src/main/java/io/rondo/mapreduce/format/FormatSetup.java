@@ -2,7 +2,7 @@ package io.rondo.mapreduce.format;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.dfs.hadoop.JobFileSystems;
-import io.rondo.engine.planner.PathResolution;
+import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.mapreduce.writable.Writables;
 import java.net.URI;
 import java.util.Map;

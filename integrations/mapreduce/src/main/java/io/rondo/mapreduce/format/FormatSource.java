@@ -4,7 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import io.rondo.plan.io.PathConnector;
+import io.rondo.engine.planned.io.PathConnector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

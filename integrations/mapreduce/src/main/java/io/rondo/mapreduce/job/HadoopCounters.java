@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.job;
 
-import io.rondo.plan.CounterNames;
+import io.rondo.engine.recorded.CounterNames;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.job;
 
 import io.rondo.api.io.OutputFile;
-import io.rondo.engine.storage.LocalStorage;
+import io.rondo.engine.data.disk.LocalStorage;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

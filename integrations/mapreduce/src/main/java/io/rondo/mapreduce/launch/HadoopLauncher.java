@@ -6,7 +6,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.MainLauncher;
-import io.rondo.engine.planner.MainMethods;
+import io.rondo.engine.planned.job.MainMethods;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.program;
 
-import io.rondo.plan.graph.Call;
+import io.rondo.engine.recorded.graph.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.shuffle;
 
-import io.rondo.plan.codec.EncodedOrder;
+import io.rondo.engine.data.codec.EncodedOrder;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

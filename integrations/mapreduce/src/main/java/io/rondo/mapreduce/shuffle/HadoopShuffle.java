@@ -2,10 +2,10 @@ package io.rondo.mapreduce.shuffle;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
-import io.rondo.plan.codec.EncodedOrder;
-import io.rondo.plan.shuffle.RawKey;
-import io.rondo.plan.shuffle.RawKeys;
-import io.rondo.plan.shuffle.RawPartition;
+import io.rondo.engine.data.codec.EncodedOrder;
+import io.rondo.engine.data.shuffle.RawKey;
+import io.rondo.engine.data.shuffle.RawKeys;
+import io.rondo.engine.data.shuffle.RawPartition;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.hadoop.mapred.JobConf;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.shuffle;
 
-import io.rondo.plan.codec.EncodedOrder;
+import io.rondo.engine.data.codec.EncodedOrder;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.hadoop.io.DataInputBuffer;

@@ -1,9 +1,9 @@
 package io.rondo.mapreduce.shuffle;
 
-import io.rondo.engine.sort.KeySort;
+import io.rondo.engine.data.codec.EncodedOrder;
+import io.rondo.engine.data.shuffle.TableHash;
+import io.rondo.engine.executed.sort.KeySort;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.EncodedOrder;
-import io.rondo.plan.shuffle.TableHash;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -1,8 +1,8 @@
 package io.rondo.mapreduce.shuffle;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.shuffle.RawPartition;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.shuffle.RawPartition;
 import java.io.IOException;
 import java.util.function.Function;
 import org.apache.hadoop.io.DataInputBuffer;

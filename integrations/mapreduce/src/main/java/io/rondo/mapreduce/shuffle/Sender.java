@@ -2,8 +2,8 @@ package io.rondo.mapreduce.shuffle;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
-import io.rondo.plan.codec.EncodedOrder;
-import io.rondo.plan.shuffle.RawKey;
+import io.rondo.engine.data.codec.EncodedOrder;
+import io.rondo.engine.data.shuffle.RawKey;
 import java.util.Optional;
 import java.util.function.Supplier;
 

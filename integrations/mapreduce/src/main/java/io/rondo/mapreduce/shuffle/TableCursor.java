@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.shuffle;
 
-import io.rondo.engine.sort.KeyPrefetch;
+import io.rondo.engine.executed.sort.KeyPrefetch;
 import io.rondo.plan.bytes.ByteOutput;
 import org.apache.hadoop.io.RawComparator;
 

@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.streaming;
 
-import io.rondo.plan.pipe.RunningCommand;
-import io.rondo.plan.pipe.TaskCommand;
+import io.rondo.engine.recorded.pipe.RunningCommand;
+import io.rondo.engine.recorded.pipe.TaskCommand;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;

@@ -1,9 +1,9 @@
 package io.rondo.mapreduce.streaming;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.recorded.pipe.RunningCommand;
+import io.rondo.engine.recorded.pipe.WholeLines;
 import io.rondo.plan.bytes.ByteScan;
-import io.rondo.plan.pipe.RunningCommand;
-import io.rondo.plan.pipe.WholeLines;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.hadoop.io.NullWritable;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.streaming;
 
-import io.rondo.plan.pipe.RunningCommand;
+import io.rondo.engine.recorded.pipe.RunningCommand;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

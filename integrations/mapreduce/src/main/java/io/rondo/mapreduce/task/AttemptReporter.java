@@ -1,8 +1,8 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.mapreduce.job.HadoopCounters;
-import io.rondo.plan.task.WorkerContext;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.mapred.Counters;

@@ -1,12 +1,12 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.api.TaskContext;
+import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.mapreduce.commit.AttemptCommit;
 import io.rondo.mapreduce.commit.TaskOutput;
 import io.rondo.mapreduce.job.HadoopCounters;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.streaming.StreamingTasks;
-import io.rondo.plan.task.WorkerContext;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;

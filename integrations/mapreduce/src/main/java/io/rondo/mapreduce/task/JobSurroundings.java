@@ -1,9 +1,9 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.base.disk.Disk;
-import io.rondo.engine.loading.UnloadingClassLoader;
+import io.rondo.engine.executed.task.WorkerContext;
+import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import io.rondo.mapreduce.job.StagedJob;
-import io.rondo.plan.task.WorkerContext;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.FileNotFoundException;

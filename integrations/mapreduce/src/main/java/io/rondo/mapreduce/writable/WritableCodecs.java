@@ -1,9 +1,9 @@
 package io.rondo.mapreduce.writable;
 
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.HadoopCodecs;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.HadoopCodecs;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

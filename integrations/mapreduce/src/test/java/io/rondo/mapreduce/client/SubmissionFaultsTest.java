@@ -12,7 +12,7 @@ import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.TemporaryDirectory;
-import io.rondo.engine.planner.JobRequest;
+import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.mapreduce.SameAsHadoop;

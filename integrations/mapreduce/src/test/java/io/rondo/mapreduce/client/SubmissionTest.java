@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.security.Secrets;
 import io.rondo.base.wire.Wire;
+import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -14,7 +15,6 @@ import io.rondo.mapreduce.SameAsHadoop;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.Networks;
-import io.rondo.plan.InputSplit;
 import io.rondo.testing.Conditions;
 import java.io.OutputStream;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import io.rondo.base.disk.Disk;
-import io.rondo.engine.connector.OutputLost;
+import io.rondo.engine.executed.connector.OutputLost;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.dfs.hadoop.JobFileSystems;
-import io.rondo.plan.storage.BucketLayout;
-import io.rondo.plan.storage.BucketStorage;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.testing.s3.Endpoint;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;

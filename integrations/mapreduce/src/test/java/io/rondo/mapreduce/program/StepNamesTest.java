@@ -2,7 +2,7 @@ package io.rondo.mapreduce.program;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rondo.plan.graph.Call;
+import io.rondo.engine.recorded.graph.Call;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

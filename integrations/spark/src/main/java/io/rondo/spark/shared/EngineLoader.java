@@ -20,7 +20,7 @@ final class EngineLoader extends URLClassLoader {
         super(new URL[] {jar}, withDrivers(jar, EngineLoader.class.getClassLoader()));
         // Spark fetches the jar after its JVM has started, and the analysis of bytecode would take it for replaced.
         try {
-            loadClass("io.rondo.plan.bytecode.LoadedFiles")
+            loadClass("io.rondo.engine.data.bytecode.LoadedFiles")
                     .getMethod("watch", URLClassLoader.class)
                     .invoke(null, this);
         } catch (ReflectiveOperationException e) {

@@ -1,8 +1,8 @@
 package io.rondo.spark.task;
 
-import io.rondo.engine.resources.WorkerMemory;
-import io.rondo.engine.segment.FileSegmentStream;
-import io.rondo.engine.segment.SegmentSource;
+import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.executed.segment.FileSegmentStream;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.spark.shared.StageRunner;

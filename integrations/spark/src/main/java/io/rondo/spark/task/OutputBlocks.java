@@ -1,6 +1,6 @@
 package io.rondo.spark.task;
 
-import io.rondo.engine.segment.MapOutput;
+import io.rondo.engine.executed.segment.MapOutput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -4,7 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.hadoop.HadoopStorage;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.plan.storage.Storage;
+import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.ServiceLoader;

@@ -1,6 +1,6 @@
 package io.rondo.jobmaster.server;
 
-import io.rondo.plan.InputSplit;
+import io.rondo.engine.recorded.InputSplit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.rondo.tests.faults.machines;
 import io.rondo.api.Program;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.dfs.client.FileStore;
-import io.rondo.engine.planner.LoadedProgram;
+import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.examples.Grep;
 import io.rondo.examples.Sleep;
 import io.rondo.examples.TeraGen;

@@ -170,7 +170,7 @@ class PlantedBugsTest {
             bug(
                             "An existing directory is overwritten when an output is published",
                             "framework/engine",
-                            "io.rondo.engine.storage.LocalStorage")
+                            "io.rondo.engine.data.disk.LocalStorage")
                     .where(
                             "        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {\n            throw new FileAlreadyExistsException(target.toString());\n        }\n",
                             "")

@@ -1,10 +1,10 @@
 package io.rondo.formats.avro;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
 import io.rondo.formats.text.ValueCache;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;

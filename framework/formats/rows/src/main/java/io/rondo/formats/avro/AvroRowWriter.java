@@ -1,10 +1,10 @@
 package io.rondo.formats.avro;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.apache.avro.file.CodecFactory;

@@ -7,15 +7,15 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.RecordWriter;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.formats.file.CheckedReader;
 import io.rondo.formats.file.FileStreams;
 import io.rondo.formats.file.SliceReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.codec.Codec;
-import io.rondo.plan.codec.Codecs;
-import io.rondo.plan.codec.DataType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +36,7 @@ public final class StoredRecords {
     private StoredRecords() {}
 
     /**
-     * The format that writes such files. Throws {@link io.rondo.plan.codec.NoCodecException} if a type has no codec.
+     * The format that writes such files. Throws {@link io.rondo.engine.data.codec.NoCodecException} if a type has no codec.
      */
     public static <K, V> OutputFormat<K, V> output(DataType keys, DataType values) {
         return new StoredFormat<>(keys, values);

@@ -2,13 +2,13 @@ package io.rondo.formats.csv;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;

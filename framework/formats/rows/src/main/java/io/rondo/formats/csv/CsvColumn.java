@@ -1,11 +1,11 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.text.OpenMark;
 import io.rondo.formats.text.TextColumn;
-import io.rondo.plan.batch.Column;
 import java.util.Arrays;
 
 /** Parses the fields of one column of a file. It knows nulls and quotes, and leaves the rest to a TextColumn. */

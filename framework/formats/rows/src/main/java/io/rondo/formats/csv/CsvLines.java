@@ -1,12 +1,12 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.Arrays;

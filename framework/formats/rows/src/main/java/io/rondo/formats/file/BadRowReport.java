@@ -1,9 +1,9 @@
 package io.rondo.formats.file;
 
 import io.rondo.api.io.FileSlice;
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.recorded.reject.RowText;
 import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.plan.reject.RowText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;

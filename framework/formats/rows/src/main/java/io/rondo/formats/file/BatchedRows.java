@@ -3,14 +3,14 @@ package io.rondo.formats.file;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
-import io.rondo.plan.bytecode.PlainRecords;
 import io.rondo.plan.format.GuessingReader;
-import io.rondo.plan.reject.RejectingReader;
 import java.io.IOException;
 import java.util.BitSet;
 

@@ -1,6 +1,6 @@
 package io.rondo.formats.file;
 
-import io.rondo.plan.graph.ColumnDirectories;
+import io.rondo.engine.recorded.graph.ColumnDirectories;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

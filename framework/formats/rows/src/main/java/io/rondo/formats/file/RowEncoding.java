@@ -2,8 +2,8 @@ package io.rondo.formats.file;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

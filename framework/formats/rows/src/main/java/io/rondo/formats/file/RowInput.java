@@ -5,8 +5,8 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.reject.RejectingFormat;
 import java.io.IOException;
 import java.util.List;
 

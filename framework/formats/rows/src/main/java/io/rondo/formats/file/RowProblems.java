@@ -1,7 +1,7 @@
 package io.rondo.formats.file;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
-import io.rondo.plan.batch.Column;
 import java.util.Arrays;
 
 /** The bad rows of a batch that have not been dealt with yet. */

@@ -1,7 +1,7 @@
 package io.rondo.formats.file;
 
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.util.List;
 

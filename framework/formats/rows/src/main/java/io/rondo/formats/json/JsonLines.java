@@ -2,6 +2,7 @@ package io.rondo.formats.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
@@ -10,7 +11,6 @@ import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.rondo.formats.json;
 
 import com.fasterxml.jackson.core.JsonParser;
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.Column;
 import java.io.Closeable;
 import java.io.IOException;
 

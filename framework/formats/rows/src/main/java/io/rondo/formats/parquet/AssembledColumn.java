@@ -1,11 +1,11 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
-import io.rondo.plan.batch.Column;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.column.ColumnDescriptor;

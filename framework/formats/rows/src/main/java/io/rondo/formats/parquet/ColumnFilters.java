@@ -1,11 +1,11 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import java.time.OffsetDateTime;

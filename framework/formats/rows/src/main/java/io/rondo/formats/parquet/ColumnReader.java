@@ -1,6 +1,6 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.Column;
 import java.util.List;
 
 /** Reads the values of one component from row groups. It touches the file only when rows are asked for. */

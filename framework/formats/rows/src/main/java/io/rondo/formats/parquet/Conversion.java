@@ -1,12 +1,12 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.RecordLimit;

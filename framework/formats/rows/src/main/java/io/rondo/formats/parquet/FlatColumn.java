@@ -1,8 +1,8 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRow;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.Column;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;

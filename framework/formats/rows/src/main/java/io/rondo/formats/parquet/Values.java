@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /**
  * Decodes the values of one page, which are asked for by ascending index, into raw longs. A number is as in a
- * {@link io.rondo.plan.batch.Column}, and bytes are a {@link #span} of {@link #bytes}. Damage is an IOException whose
+ * {@link io.rondo.engine.data.batch.Column}, and bytes are a {@link #span} of {@link #bytes}. Damage is an IOException whose
  * message is a clause.
  */
 abstract class Values {

@@ -1,7 +1,7 @@
 package io.rondo.formats.row;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.plan.codec.DataType;
+import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.rondo.formats.row;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.plan.bytecode.PlainRecords;
-import io.rondo.plan.codec.DataType;
+import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.DataType;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,7 +1,7 @@
 package io.rondo.formats.row;
 
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.plan.bytes.Utf8;
-import io.rondo.plan.codec.DataType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;

@@ -1,9 +1,9 @@
 package io.rondo.formats.text;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.time.Instant;

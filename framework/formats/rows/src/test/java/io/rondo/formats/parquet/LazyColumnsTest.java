@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,11 +3,11 @@ package io.rondo.formats.parquet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.io.FileSlice;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.batch.BatchReader;
-import io.rondo.plan.batch.Column;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

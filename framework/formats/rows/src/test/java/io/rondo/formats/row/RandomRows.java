@@ -1,6 +1,6 @@
 package io.rondo.formats.row;
 
-import io.rondo.plan.batch.Column;
+import io.rondo.engine.data.batch.Column;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DayOfWeek;

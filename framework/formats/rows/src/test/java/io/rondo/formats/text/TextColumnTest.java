@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

@@ -1,10 +1,10 @@
 package io.rondo.jobmaster.client.profile;
 
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
-import io.rondo.plan.CounterNames;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

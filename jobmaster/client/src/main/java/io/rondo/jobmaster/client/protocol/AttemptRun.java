@@ -1,6 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.plan.CounterNames;
+import io.rondo.engine.recorded.CounterNames;
 import java.util.Map;
 
 /**

@@ -1,10 +1,10 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.engine.planner.JobPlanner.PlannedJob;
-import io.rondo.engine.planner.ReplacedInput;
-import io.rondo.engine.position.PositionPiece;
-import io.rondo.plan.InputSplit;
-import io.rondo.plan.stage.JobSizes;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.ReplacedInput;
+import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.recorded.InputSplit;
 import java.util.List;
 
 /**

@@ -1,16 +1,16 @@
 package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.text.Excerpt;
+import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.planned.stage.Operation;
+import io.rondo.engine.planned.stage.Operator;
+import io.rondo.engine.planned.stage.Reasons;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.recorded.graph.Call;
+import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
-import io.rondo.plan.graph.Call;
-import io.rondo.plan.graph.InputPlan;
-import io.rondo.plan.io.Passwords;
-import io.rondo.plan.stage.Operation;
-import io.rondo.plan.stage.Operator;
-import io.rondo.plan.stage.Reasons;
-import io.rondo.plan.stage.Shuffle;
-import io.rondo.plan.stage.Stage;
-import io.rondo.plan.stage.StageGraph;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.plan.stage.Stage;
-import io.rondo.plan.stage.StageGraph;
+import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.stage.StageGraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.plan.stage.JobLimits;
+import io.rondo.engine.planned.stage.JobLimits;
 import java.util.List;
 import java.util.Optional;
 

@@ -10,12 +10,14 @@ import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.protocol.NamespaceRequest;
-import io.rondo.engine.planner.JobPlanner;
-import io.rondo.engine.planner.JobPlanner.PlannedJob;
-import io.rondo.engine.planner.JobRequest;
-import io.rondo.engine.planner.PathResolution;
-import io.rondo.engine.planner.PlannedOutput;
-import io.rondo.engine.planner.PlanningListener;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.PlannedOutput;
+import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -23,7 +25,6 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.plan.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +69,8 @@ public final class JobPreparation {
     }
 
     private JobSubmission prepared(JobRequest request, PlanningListener listener) {
-        PlannedJob job =
-                new JobPlanner(storages, paths).plan(request, output -> requireWritable(target(output)), listener);
+        PlannedJob job = new JobPlanner(storages, paths, KeySampler::withRanges)
+                .plan(request, output -> requireWritable(target(output)), listener);
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
         JobSubmission submission =
                 submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));

@@ -2,14 +2,14 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.plan.CounterLimits;
-import io.rondo.plan.io.Participant;
 import java.util.Collection;
 import java.util.Map;
 

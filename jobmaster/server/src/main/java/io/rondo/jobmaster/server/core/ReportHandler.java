@@ -2,6 +2,8 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.recorded.CountedWarnings;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -18,8 +20,6 @@ import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
-import io.rondo.plan.CountedWarnings;
-import io.rondo.plan.CounterNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

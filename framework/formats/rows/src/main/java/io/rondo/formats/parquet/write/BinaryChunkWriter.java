@@ -1,10 +1,10 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

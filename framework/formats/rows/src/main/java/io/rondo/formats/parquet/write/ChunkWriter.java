@@ -1,7 +1,7 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
-import io.rondo.plan.batch.Column;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.rondo.formats.parquet.write;
 
-import io.rondo.plan.shuffle.TableHash;
+import io.rondo.engine.data.shuffle.TableHash;
 import java.util.Arrays;
 
 /** Numbers the distinct values of a column in the order in which they come. A hash table with linear probing. */

@@ -1,9 +1,9 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
-import io.rondo.plan.batch.Column;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;

@@ -1,2 +1,0 @@
-/** What the engine offers to the sources and sinks of its own integrations. */
-package io.rondo.engine.connector;

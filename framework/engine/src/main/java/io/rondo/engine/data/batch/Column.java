@@ -1,0 +1,136 @@
+package io.rondo.engine.data.batch;
+
+import java.util.Arrays;
+
+/**
+ * The values of one component for many rows, in an array. Primitives and their boxes are in {@link #numbers}, and all
+ * other types in {@link #objects}. A column comes with a list of the rows that count; the others hold anything.
+ */
+public final class Column {
+    /** The most rows of a batch. Sixteen columns of numbers then take 128 KiB, and stay in a core's own cache. */
+    public static final int BATCH_ROWS = 1024;
+
+    /**
+     * Null in a column of objects. Whole numbers and chars are widened, and a boolean is 0 or 1. A double is its raw
+     * bits, and a float its raw bits as an int.
+     */
+    public long[] numbers;
+
+    /** Null in a column of numbers. */
+    public Object[] objects;
+
+    /** Which numbers are null. It is null itself if none is, and always in a column of objects. */
+    public boolean[] nulls;
+
+    private Column(long[] numbers, Object[] objects) {
+        this.numbers = numbers;
+        this.objects = objects;
+    }
+
+    public static Column ofNumbers(int rows) {
+        return new Column(new long[rows], null);
+    }
+
+    public static Column ofObjects(int rows) {
+        return new Column(null, new Object[rows]);
+    }
+
+    /** A column for a component of this type. */
+    public static Column of(Class<?> type, int rows) {
+        return holdsNumbers(type) ? ofNumbers(rows) : ofObjects(rows);
+    }
+
+    /** Whether the type is a primitive or its box. */
+    public static boolean holdsNumbers(Class<?> type) {
+        return type.isPrimitive()
+                || type == Long.class
+                || type == Double.class
+                || type == Integer.class
+                || type == Boolean.class
+                || type == Float.class
+                || type == Short.class
+                || type == Byte.class
+                || type == Character.class;
+    }
+
+    /** How a box is stored in {@link #numbers}. */
+    public static long number(Object box) {
+        if (box instanceof Double value) {
+            return Double.doubleToRawLongBits(value);
+        } else if (box instanceof Float value) {
+            return Float.floatToRawIntBits(value);
+        } else if (box instanceof Boolean value) {
+            return value ? 1 : 0;
+        }
+        return box instanceof Character value ? value : ((Number) box).longValue();
+    }
+
+    /** The box of an element of {@link #numbers}. The type is that of the box. */
+    public static Object box(long number, Class<?> type) {
+        if (type == Long.class) {
+            return number;
+        } else if (type == Double.class) {
+            return Double.longBitsToDouble(number);
+        } else if (type == Integer.class) {
+            return (int) number;
+        } else if (type == Boolean.class) {
+            return number != 0;
+        } else if (type == Float.class) {
+            return Float.intBitsToFloat((int) number);
+        } else if (type == Short.class) {
+            return (short) number;
+        } else if (type == Byte.class) {
+            return (byte) number;
+        }
+        return (char) number;
+    }
+
+    public int capacity() {
+        return numbers != null ? numbers.length : objects.length;
+    }
+
+    public boolean isNull(int row) {
+        return numbers == null ? objects[row] == null : nulls != null && nulls[row];
+    }
+
+    /** Marks a number as null. */
+    public void setNull(int row) {
+        if (nulls == null) {
+            nulls = new boolean[numbers.length];
+        }
+        nulls[row] = true;
+    }
+
+    public void setNumber(int row, long number) {
+        numbers[row] = number;
+        if (nulls != null) {
+            nulls[row] = false;
+        }
+    }
+
+    /** Sets a value of any type, or null. */
+    public void set(int row, Object value) {
+        if (numbers == null) {
+            objects[row] = value;
+        } else if (value == null) {
+            setNull(row);
+        } else {
+            setNumber(row, number(value));
+        }
+    }
+
+    /** A value as an object. The type is that of the box if the column holds numbers. */
+    public Object get(int row, Class<?> type) {
+        if (numbers == null) {
+            return objects[row];
+        }
+        return isNull(row) ? null : box(numbers[row], type);
+    }
+
+    /** Replaces the arrays by copies with another number of rows. */
+    public void resize(int rows) {
+        numbers = numbers == null ? null : Arrays.copyOf(numbers, rows);
+        objects = objects == null ? null : Arrays.copyOf(objects, rows);
+        nulls = nulls == null ? null : Arrays.copyOf(nulls, rows);
+    }
+}

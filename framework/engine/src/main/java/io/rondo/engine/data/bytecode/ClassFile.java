@@ -1,0 +1,142 @@
+package io.rondo.engine.data.bytecode;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * The bytecode of a loaded class. It comes from the jar or directory that the class names as its source: a loader that
+ * is asked for a resource may answer with another version of it. The file counts only if it is {@linkplain LoadedFiles
+ * still the one that was loaded}.
+ *
+ * <p>A class that was adapted to the present API differs from its file only in its references to that API, whose
+ * methods the file names in vain or which are abstract, so that nothing is concluded from them.
+ */
+public final class ClassFile {
+    private static final ClassValue<Optional<ClassFile>> FILES = new ClassValue<>() {
+        @Override
+        protected Optional<ClassFile> computeValue(Class<?> type) {
+            try {
+                byte[] bytes = bytesOf(type);
+                return bytes == null ? Optional.empty() : Optional.of(new ClassFile(new ClassReader(bytes)));
+            } catch (IOException | URISyntaxException | RuntimeException unreadableOrTooNew) {
+                return Optional.empty();
+            }
+        }
+    };
+
+    private final ClassReader reader;
+
+    private ClassFile(ClassReader reader) {
+        this.reader = reader;
+    }
+
+    /** Empty for classes of the JDK, for those made at run time, and if the file is unreadable or may have changed. */
+    public static Optional<ClassFile> of(Class<?> type) {
+        return FILES.get(type);
+    }
+
+    static String pathOf(String className) {
+        return className.replace('.', '/').concat(".class");
+    }
+
+    private static byte[] bytesOf(Class<?> type) throws IOException, URISyntaxException {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        URL location = type.isHidden() || source == null ? null : source.getLocation();
+        if (location == null) {
+            return null;
+        }
+        String path = pathOf(type.getName());
+        Path file;
+        byte[] bytes;
+        if (location.getProtocol().equals("file")) {
+            Path root = Path.of(location.toURI());
+            boolean isDirectory = Files.isDirectory(root);
+            file = isDirectory ? root.resolve(path) : root;
+            bytes = isDirectory ? Files.readAllBytes(file) : fromJar(root, path);
+        } else {
+            Matcher nested = Nested.LOCATION.matcher(location.toString());
+            if (!nested.lookingAt() || !(type.getClassLoader() instanceof URLClassLoader loader)) {
+                return null;
+            }
+            file = Path.of(new URI("file:" + nested.group(1)));
+            bytes = Nested.read(loader, location, path);
+        }
+        // Asked last, since the file may change while it is read.
+        return LoadedFiles.isAsLoaded(file, type.getClassLoader()) ? bytes : null;
+    }
+
+    private static byte[] fromJar(Path file, String path) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile(), false, ZipFile.OPEN_READ, JarFile.runtimeVersion())) {
+            JarEntry entry = jar.getJarEntry(path);
+            if (entry == null) {
+                return null;
+            }
+            try (InputStream in = jar.getInputStream(entry)) {
+                return in.readAllBytes();
+            }
+        }
+    }
+
+    /** A directory or a jar within a jar, as Spring Boot has them. Only the loader's own URLs can open those. */
+    private static final class Nested {
+        /** Its group is the path of the outer jar. */
+        static final Pattern LOCATION = Pattern.compile("jar:(?:file|nested):(.+?)(?:!/|/!)");
+
+        private Nested() {}
+
+        static byte[] read(URLClassLoader loader, URL location, String path) throws IOException {
+            URL found = loader.findResource(path);
+            if (found == null || !found.toString().startsWith(location.toString())) {
+                return null;
+            }
+            URLConnection connection = found.openConnection();
+            connection.setUseCaches(false); // or the jar would stay open after its loader
+            try (InputStream in = connection.getInputStream()) {
+                return in.readAllBytes();
+            }
+        }
+    }
+
+    /** Decodes one method. Null if the class itself does not declare it. */
+    public MethodNode method(String name, String descriptor) {
+        return methods(List.of(name.concat(descriptor)))[0];
+    }
+
+    /** The same for several in one pass, each given by its name followed by its descriptor. */
+    synchronized MethodNode[] methods(List<String> wanted) {
+        MethodNode[] found = new MethodNode[wanted.size()];
+        ClassVisitor search = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public MethodVisitor visitMethod(int access, String name, String types, String generic, String[] thrown) {
+                int index = wanted.indexOf(name.concat(types));
+                if (index < 0) {
+                    return null;
+                }
+                found[index] = new MethodNode(Opcodes.ASM9, access, name, types, null, null);
+                return found[index];
+            }
+        };
+        reader.accept(search, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return found;
+    }
+}

@@ -1,0 +1,169 @@
+package io.rondo.engine.data.codec;
+
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** Finds the codec of a type. */
+public final class Codecs {
+    /**
+     * Limits the nesting of records. Types such as {@code record N<T>(N<List<T>> next)} would otherwise recurse for
+     * ever, each time with new type arguments.
+     */
+    private static final int MAX_DEPTH = 100;
+
+    private Codecs() {}
+
+    /** Whether a codec is for keys, or for values. */
+    private enum Use {
+        KEY,
+        /** Keys whose decimals keep their scales. */
+        EXACT_KEY,
+        VALUE;
+
+        boolean isKey() {
+            return this != VALUE;
+        }
+    }
+
+    /**
+     * The codec for keys other than null. Equal keys have equal encodings, which sort as the keys do if the codec is
+     * ordered. Decimals are equal by value, and are read in their {@link Decimals#canonical} form.
+     */
+    public static <T> Codec<T> key(Class<T> type) {
+        return key(DataType.of(type));
+    }
+
+    /** The same for a type that may have type arguments. */
+    public static <T> Codec<T> key(DataType type) {
+        return find(type, Use.KEY, List.of());
+    }
+
+    /** The codec for the keys of groups, joins and lookups: that of {@link #key}, and null, which sorts first. */
+    public static <T> Codec<T> shuffleKey(DataType type) {
+        Codec<T> codec = key(type);
+        return codec instanceof NothingCodec ? codec : new NullKeyCodec<>(codec);
+    }
+
+    /** Like {@link #key}, but each key is read as it was written, so decimals of different scales differ. */
+    public static <T> Codec<T> exactKey(Class<T> type) {
+        return find(DataType.of(type), Use.EXACT_KEY, List.of());
+    }
+
+    /** The codec for values, which may be null. It may be more compact than that for keys, but not ordered. */
+    public static <T> Codec<T> value(Class<T> type) {
+        return value(DataType.of(type));
+    }
+
+    /** The same for a type that may have type arguments. */
+    @SuppressWarnings("unchecked")
+    public static <T> Codec<T> value(DataType type) {
+        if (type.type() == Long.class) {
+            return (Codec<T>) new LongValueCodec();
+        }
+        Codec<T> codec = find(type, Use.VALUE, List.of());
+        if (codec instanceof BytesCodec<T> bytes) {
+            return bytes.nullable();
+        }
+        if (codec.fixedLength() == 0) {
+            return codec instanceof NothingCodec ? codec : new NullFirstCodec<>(codec);
+        }
+        return new NullableCodec<>(codec);
+    }
+
+    /** @param around the records that contain the type, the outermost first */
+    @SuppressWarnings("unchecked")
+    private static <T> Codec<T> find(DataType type, Use use, List<DataType> around) {
+        Class<?> raw = type.type();
+        Codec<?> scalar = use == Use.KEY && raw == BigDecimal.class ? BigDecimalCodec.BY_VALUE : ScalarCodecs.of(raw);
+        if (scalar != null) {
+            return (Codec<T>) scalar;
+        }
+        if (raw.isEnum()) {
+            Object[] constants = raw.getEnumConstants();
+            return (Codec<T>) new NumberCodec<>(
+                    raw.getName(), 4, constant -> ((Enum<?>) constant).ordinal(), n -> constants[n.intValue()]);
+        }
+        Optional<Codec<Object>> singleton = SingletonCodec.of(raw);
+        if (singleton.isPresent()) {
+            return (Codec<T>) singleton.get();
+        }
+        Codec<?> structured = StructuredCodecs.of(type, use.isKey(), part -> find(part, use, around));
+        if (structured != null) {
+            return (Codec<T>) structured;
+        }
+        Optional<Properties> properties = Properties.of(raw);
+        if (properties.isPresent()) {
+            if (use.isKey() && properties.get().ownEquals(raw)) {
+                throw new NoCodecException("The type " + raw.getName() + " cannot be a key, since it has its own"
+                        + " equals, and keys are compared by their components. Make the key a record of what must be"
+                        + " equal.");
+            }
+            if (around.contains(type) || around.size() > MAX_DEPTH) {
+                throw new NoCodecException(
+                        "The type " + raw.getName() + " contains itself, which Rondo does not support."
+                                + " Put the nested values into a list of another type.");
+            }
+            List<DataType> within = new ArrayList<>(around);
+            within.add(type);
+            Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
+            if (ScalaTypes.isCaseClass(raw)) {
+                if (use.isKey()) {
+                    ScalaTypes.requireAllCompared(raw, properties.get().all().size());
+                }
+                parts = ScalaTypes.parts(type, use.isKey(), parts);
+            }
+            return use.isKey()
+                    ? RecordCodec.of(type, properties.get(), parts)
+                    : new RecordValueCodec<>(type, properties.get(), parts);
+        }
+        ScalaTypes.refuseUnsupported(type, use.isKey());
+        if (use.isKey()) {
+            throw new NoCodecException("The type " + type + " cannot be a key: Rondo compares the bytes of keys, and"
+                    + " those of equal values may differ."
+                    + " Make it a record of standard types, or use one of its fields as the"
+                    + " key, such as its name.");
+        }
+        return fallback(type);
+    }
+
+    /** The codec of a record key that groups by its first components. */
+    public static <T> Codec<T> grouped(Codec<T> codec, List<String> components) {
+        if (codec instanceof NullKeyCodec<T> nullable) {
+            return new NullKeyCodec<>(grouped(nullable.codec(), components));
+        }
+        if (codec instanceof RecordCodec<T> record) {
+            return record.groupedBy(components);
+        }
+        throw new NoCodecException("groupBy(" + components + ") needs a record as the key; the key is " + codec.name()
+                + ". Make a record with these components.");
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> Codec<T> fallback(DataType type) {
+        boolean concrete = type.type() != Object.class
+                && (type.type().isArray() || !Modifier.isAbstract(type.type().getModifiers()));
+        Optional<Codec<T>> ofWritable = HadoopCodecs.of((Class<T>) type.type());
+        if (ofWritable.isPresent()) {
+            return ofWritable.get();
+        }
+        boolean hasFallback = false;
+        for (FallbackCodecs fallbacks : ServiceLoader.load(FallbackCodecs.class, Codecs.class.getClassLoader())) {
+            Optional<Codec<T>> found = fallbacks.find((Class<T>) type.type());
+            if (found.isPresent()) {
+                return found.get();
+            }
+            hasFallback = true;
+        }
+        throw new NoCodecException("There is no codec for " + type + ". "
+                + (!concrete
+                        ? "It does not determine the class of the values."
+                                + " Use that class, or a sealed interface of records."
+                        : "Make it a record of standard types"
+                                + (hasFallback ? "." : ", or put rondo-kryo on the class path.")));
+    }
+}

@@ -1,0 +1,85 @@
+package io.rondo.engine.data.codec;
+
+import io.rondo.api.IllegalPlan;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The type of keys or values with its type arguments, such as {@code List<String>}. Primitive types are boxed.
+ *
+ * @param arguments empty if the class has no type parameters or the program does not name them
+ */
+public record DataType(Class<?> type, List<DataType> arguments) {
+    private static final Map<Class<?>, Class<?>> BOXED = Map.of(
+            boolean.class, Boolean.class,
+            byte.class, Byte.class,
+            char.class, Character.class,
+            double.class, Double.class,
+            float.class, Float.class,
+            int.class, Integer.class,
+            long.class, Long.class,
+            short.class, Short.class,
+            void.class, Void.class);
+
+    public DataType {
+        type = BOXED.getOrDefault(type, type);
+        arguments = List.copyOf(arguments);
+    }
+
+    /** A class without type arguments. */
+    public static DataType of(Class<?> type) {
+        return new DataType(type, List.of());
+    }
+
+    /**
+     * @param bound the types that the type variables stand for
+     * @throws IllegalPlan if a type variable is not in {@code bound}
+     */
+    public static DataType of(Type type, Map<TypeVariable<?>, DataType> bound) {
+        if (type instanceof Class<?> plain) {
+            return of(plain);
+        } else if (type instanceof ParameterizedType generic) {
+            return new DataType(
+                    (Class<?>) generic.getRawType(),
+                    Arrays.stream(generic.getActualTypeArguments())
+                            .map(argument -> of(argument, bound))
+                            .toList());
+        } else if (type instanceof WildcardType wildcard) {
+            return of(wildcard.getUpperBounds()[0], bound);
+        } else if (type instanceof GenericArrayType array) {
+            return of(of(array.getGenericComponentType(), bound).type().arrayType());
+        }
+        DataType known = bound.get(type);
+        if (known == null) {
+            throw new IllegalPlan("The type " + type + " is not known.");
+        }
+        return known;
+    }
+
+    /** The type arguments by type parameter; Object if the program does not name them. */
+    Map<TypeVariable<?>, DataType> bindings() {
+        Map<TypeVariable<?>, DataType> bound = new HashMap<>();
+        TypeVariable<?>[] variables = type.getTypeParameters();
+        for (int i = 0; i < variables.length; i++) {
+            bound.put(variables[i], i < arguments.size() ? arguments.get(i) : of(Object.class));
+        }
+        return bound;
+    }
+
+    /** The type as written in source code. */
+    @Override
+    public String toString() {
+        return type.getTypeName()
+                + (arguments.isEmpty()
+                        ? ""
+                        : arguments.stream().map(DataType::toString).collect(Collectors.joining(", ", "<", ">")));
+    }
+}

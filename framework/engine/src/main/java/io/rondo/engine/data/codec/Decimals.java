@@ -1,0 +1,57 @@
+package io.rondo.engine.data.codec;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Decimals in keys, which are equal by value. One form stands for all their scales. */
+public final class Decimals {
+    /** A whole number that ends in more zeros keeps its exponent, since writing them out could fill the memory. */
+    private static final int MAX_ZEROS = 1_000;
+
+    private Decimals() {}
+
+    /** The same number without zeros at the end of its fraction, and without an exponent: 10.5, 100, 0. */
+    public static BigDecimal canonical(BigDecimal number) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        return shortest.setScale((int) canonicalScale(shortest.scale()));
+    }
+
+    /** @param shortest the scale of a number without any trailing zeros */
+    static long canonicalScale(long shortest) {
+        return shortest < -MAX_ZEROS ? shortest : Math.max(shortest, 0);
+    }
+
+    /** Gives keys of a type the form in which they come out of a shuffle. They may be null. For one thread. */
+    public static UnaryOperator<Object> canonicalKeys(DataType type) {
+        if (type.type() == BigDecimal.class) {
+            return key -> key == null ? null : canonical((BigDecimal) key);
+        }
+        Codec<Object> codec = Codecs.shuffleKey(type);
+        return occurIn(type) ? key -> codec.decode(codec.encode(key)) : UnaryOperator.identity();
+    }
+
+    /** Whether keys of a type are decimals, or may contain some. The type must have a codec for keys. */
+    public static boolean occurIn(DataType type) {
+        return occurIn(type, new HashSet<>());
+    }
+
+    private static boolean occurIn(DataType type, Set<Class<?>> seen) {
+        Class<?> raw = type.type();
+        return raw == BigDecimal.class
+                || type.arguments().stream().anyMatch(argument -> occurIn(argument, seen))
+                || seen.add(raw) && parts(type).anyMatch(part -> occurIn(part, seen));
+    }
+
+    private static Stream<DataType> parts(DataType type) {
+        if (type.type().isSealed()) {
+            return Arrays.stream(type.type().getPermittedSubclasses()).map(DataType::of);
+        }
+        return Properties.of(type.type()).map(Properties::all).orElse(List.of()).stream()
+                .map(property -> DataType.of(property.type(), type.bindings()));
+    }
+}

@@ -1,0 +1,320 @@
+package io.rondo.engine.data.codec;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.Descending;
+import io.rondo.engine.data.bytecode.RecordMethods;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The components of a class whose equality is that of its components: a record, a Kotlin data class or a Scala case
+ * class. No Kotlin or Scala library is needed: their compilers store the components in methods and fields with known
+ * names.
+ *
+ * @param constructor takes the components as an {@code Object[]}
+ * @param assigned the positions of those that the constructor may replace, and whose values can be compared
+ */
+record Properties(List<Property> all, MethodHandle constructor, List<Integer> assigned) {
+    /** Ends the name of the field of a delegated property in Kotlin. */
+    private static final String DELEGATE = "$delegate";
+
+    private static final int ROUNDING_ULPS = 16;
+
+    /** Each task asks again, and new method handles would have to be compiled again too. */
+    private static final ClassValue<Optional<Properties>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Optional<Properties> computeValue(Class<?> type) {
+            return find(type);
+        }
+    };
+
+    /** @param get reads the component: takes an Object and returns an Object */
+    record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
+        /** The component of a value. */
+        Object of(Object value) {
+            try {
+                return (Object) get.invokeExact(value);
+            } catch (RuntimeException | Error e) {
+                throw e;
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    private Properties(List<Property> all, MethodHandle constructor) {
+        this(all, constructor, List.of());
+    }
+
+    /**
+     * Makes a value again of the components that it had. Java offers no way to do so without the constructor, which
+     * therefore must leave them as they are: it may trim a name, but not add tax to a price.
+     */
+    Object build(Object[] components) {
+        Object value = construct(components);
+        for (int i = 0; i < assigned.size(); i++) {
+            int position = assigned.get(i);
+            if (!same(components[position], all.get(position).of(value))) {
+                throw new IllegalPlan("The constructor of " + value.getClass().getName() + " changes its component "
+                        + all.get(position).name() + " each time that it runs, and it runs again whenever the record"
+                        + " is copied or moved. Compute the value in a static factory method, and let the constructor"
+                        + " store it.");
+            }
+        }
+        return value;
+    }
+
+    /**
+     * A key loses the scales of its decimals, which a constructor may restore. A vector that is normalised twice may
+     * change in its last digits.
+     */
+    private static boolean same(Object one, Object other) {
+        if (one instanceof Double left && other instanceof Double right) {
+            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
+        } else if (one instanceof Float left && other instanceof Float right) {
+            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
+        }
+        return one instanceof BigDecimal left && other instanceof BigDecimal right
+                ? left.compareTo(right) == 0
+                : Objects.equals(one, other);
+    }
+
+    private Object construct(Object[] components) {
+        try {
+            return (Object) constructor.invokeExact(components);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("a constructor failed", e);
+        }
+    }
+
+    /** Empty if the class is none of these, or if its components are not all of its state. */
+    static Optional<Properties> of(Class<?> type) {
+        return KNOWN.get(type);
+    }
+
+    private static Optional<Properties> find(Class<?> type) {
+        try {
+            if (type.isRecord()) {
+                return Optional.of(ofRecord(type));
+            }
+            if (isKotlin(type)
+                    && Arrays.stream(type.getDeclaredMethods())
+                            .anyMatch(method -> method.getName().equals("component1"))) {
+                return ofDataClass(type);
+            }
+            return ScalaTypes.isCaseClass(type) ? ofCaseClass(type) : Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            throw new NoCodecException("The class " + type.getName()
+                    + " cannot be encoded, since its components are not accessible: " + e);
+        }
+    }
+
+    /**
+     * Whether the author of a record or a case class has written its {@code equals}. That of Java's compiler is final,
+     * but so may the author's be. One that compares a byte array's content gives what the bytes give, so it does not count.
+     */
+    boolean ownEquals(Class<?> type) {
+        if (all.stream().anyMatch(one -> one.type() == byte[].class)) {
+            return false;
+        }
+        if (!type.isRecord()) {
+            return ScalaTypes.isCaseClass(type) && ScalaTypes.ownEquals(type);
+        }
+        try {
+            return !Modifier.isFinal(
+                            type.getDeclaredMethod("equals", Object.class).getModifiers())
+                    || (!isKotlin(type) && RecordMethods.hasWrittenEquals(type));
+        } catch (NoSuchMethodException e) {
+            return false; // every record has one
+        }
+    }
+
+    static boolean isKotlin(Class<?> type) {
+        return Arrays.stream(type.getAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+    }
+
+    /**
+     * Whether a class has variables besides the parameters of its constructor, which would be lost. Final fields are
+     * computed by the constructor, and lazy ones again when they are needed.
+     *
+     * @param parameters the fields that hold the parameters
+     */
+    private static boolean hasFurtherState(Class<?> type, List<Field> parameters) {
+        for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
+            if (fields(at).stream().anyMatch(field -> !parameters.contains(field) && isVariable(field))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isVariable(Field field) {
+        String name = field.getName();
+        if (name.endsWith(DELEGATE)) { // the field is final also for a var
+            String setter =
+                    "set" + name.substring(0, name.length() - DELEGATE.length()).replaceFirst("^is(?=[^a-z])", "");
+            return !Modifier.isTransient(field.getModifiers())
+                    && Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
+                            .anyMatch(method ->
+                                    method.getName().replaceFirst("[$-].*", "").equalsIgnoreCase(setter));
+        }
+        boolean lazy = name.contains("bitmap$")
+                || name.contains("$lzy")
+                || Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
+                        .anyMatch(method -> method.getName().equals(name + "$lzycompute"));
+        return !lazy && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
+    }
+
+    /**
+     * A component is read from its field, since its accessor may give something else. But where the constructor may
+     * replace its argument, the field's value is not one to pass to it, and the accessor's is.
+     */
+    private static Properties ofRecord(Class<?> type) throws ReflectiveOperationException {
+        List<Property> all = new ArrayList<>();
+        RecordComponent[] components = type.getRecordComponents();
+        BitSet stored = RecordMethods.storedAsGiven(type);
+        List<Integer> assigned = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            RecordComponent component = components[i];
+            if (!stored.get(i)
+                    && !component.getType().isRecord()
+                    && ImmutableTypes.isImmutableType(component.getType())) {
+                assigned.add(i);
+            }
+            all.add(new Property(
+                    component.getName(),
+                    component.getGenericType(),
+                    component.getType().isPrimitive(),
+                    component.isAnnotationPresent(Descending.class),
+                    stored.get(i)
+                            ? getter(type.getDeclaredField(component.getName()))
+                            : getter(component.getAccessor())));
+        }
+        Class<?>[] types =
+                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        return new Properties(all, builder(type.getDeclaredConstructor(types)), List.copyOf(assigned));
+    }
+
+    /** Kotlin gives each property of the primary constructor a method component1, component2 and so on. */
+    private static Optional<Properties> ofDataClass(Class<?> type) throws ReflectiveOperationException {
+        List<Method> methods = new ArrayList<>();
+        for (int i = 1; ; i++) {
+            Optional<Method> method = component(type, i);
+            if (method.isEmpty()) {
+                break;
+            }
+            methods.add(method.get());
+        }
+        Class<?>[] types = methods.stream().map(Method::getReturnType).toArray(Class<?>[]::new);
+        // The delegates of interfaces stand before the parameters, and the properties of the body behind them.
+        List<Field> fields = fields(type).stream()
+                .filter(field -> !field.getName().contains(DELEGATE))
+                .limit(methods.size())
+                .toList();
+        if (!Arrays.equals(types, fields.stream().map(Field::getType).toArray()) || hasFurtherState(type, fields)) {
+            return Optional.empty();
+        }
+        List<Property> all = new ArrayList<>();
+        for (int i = 0; i < methods.size(); i++) {
+            Method method = methods.get(i);
+            all.add(new Property(
+                    fields.get(i).getName(),
+                    method.getGenericReturnType(),
+                    method.getReturnType().isPrimitive(),
+                    fields.get(i).isAnnotationPresent(Descending.class),
+                    getter(method)));
+        }
+        return Optional.of(new Properties(all, builder(type.getDeclaredConstructor(types))));
+    }
+
+    private static Optional<Method> component(Class<?> type, int number) {
+        String name = "component" + number + "([$-].*)?"; // with a suffix if it is internal or of a value class
+        return Arrays.stream(type.getDeclaredMethods())
+                .filter(method ->
+                        method.getParameterCount() == 0 && method.getName().matches(name))
+                .findFirst();
+    }
+
+    /** The fields of the parameters are found by name, since Scala puts those of lazy values and traits among them. */
+    private static Optional<Properties> ofCaseClass(Class<?> type) throws ReflectiveOperationException {
+        Constructor<?>[] constructors = type.getDeclaredConstructors();
+        if (constructors.length != 1) {
+            return Optional.empty();
+        }
+        List<Field> fields = new ArrayList<>();
+        List<Property> all = new ArrayList<>();
+        for (Parameter parameter : constructors[0].getParameters()) {
+            String name = parameter.getName();
+            Optional<Field> found = fields(type).stream()
+                    .filter(field -> field.getType() == parameter.getType()
+                            && (field.getName().equals(name)
+                                    || field.getName().equals(type.getName().replace('.', '$') + "$$" + name)))
+                    .findFirst();
+            if (found.isEmpty()) {
+                return Optional.empty();
+            }
+            Field field = found.get();
+            fields.add(field);
+            all.add(new Property(
+                    name,
+                    field.getGenericType(),
+                    field.getType().isPrimitive(),
+                    field.isAnnotationPresent(Descending.class),
+                    accessor(field)));
+        }
+        return hasFurtherState(type, fields)
+                ? Optional.empty()
+                : Optional.of(new Properties(all, builder(constructors[0])));
+    }
+
+    /** Prefers the method, since a specialised subclass, as tuples have them, leaves the field empty. */
+    private static MethodHandle accessor(Field field) throws IllegalAccessException {
+        try {
+            return getter(field.getDeclaringClass().getDeclaredMethod(field.getName()));
+        } catch (NoSuchMethodException e) {
+            return getter(field);
+        }
+    }
+
+    private static List<Field> fields(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .toList();
+    }
+
+    private static MethodHandle getter(Method method) throws IllegalAccessException {
+        method.setAccessible(true);
+        return MethodHandles.lookup().unreflect(method).asType(MethodType.methodType(Object.class, Object.class));
+    }
+
+    private static MethodHandle getter(Field field) throws IllegalAccessException {
+        field.setAccessible(true);
+        return MethodHandles.lookup().unreflectGetter(field).asType(MethodType.methodType(Object.class, Object.class));
+    }
+
+    private static MethodHandle builder(Constructor<?> constructor) throws IllegalAccessException {
+        constructor.setAccessible(true);
+        return MethodHandles.lookup()
+                .unreflectConstructor(constructor)
+                .asSpreader(Object[].class, constructor.getParameterCount())
+                .asType(MethodType.methodType(Object.class, Object[].class));
+    }
+}

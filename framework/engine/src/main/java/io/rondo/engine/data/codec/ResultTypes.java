@@ -1,0 +1,103 @@
+package io.rondo.engine.data.codec;
+
+import io.rondo.api.IllegalPlan;
+import java.io.Serializable;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the type of a function's results. The serialized form of a lambda has its instantiated method type, which names
+ * the class that the compiler inferred. Type arguments are known only if a named method declares them.
+ */
+public final class ResultTypes {
+    private ResultTypes() {}
+
+    /**
+     * @param step the step that was given the function, for the message
+     * @throws IllegalPlan if Java has kept too little
+     */
+    public static DataType of(Serializable function, String step) {
+        Type type = lambda(function)
+                .map(lambda -> ofLambda(lambda, function.getClass().getClassLoader()))
+                .orElseGet(() -> ofClass(function.getClass()));
+        if (!isComplete(type)) {
+            throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
+                    + ", and Java keeps no more of its type. Return a record without type parameters, or write a"
+                    + " method that declares the full type and name that: MyClass::myMethod.");
+        }
+        return DataType.of(type, Map.of());
+    }
+
+    /**
+     * A class that all results belong to, for a parameter such as {@code Function1<V, ? extends Number>}. Java keeps
+     * only the bound for a lambda there, but a named method declares its own class.
+     */
+    public static Class<?> declared(Serializable function) {
+        Type type = lambda(function)
+                .<Type>map(lambda -> MethodType.fromMethodDescriptorString(
+                                lambda.getImplMethodSignature(),
+                                function.getClass().getClassLoader())
+                        .returnType())
+                .orElseGet(() -> ofClass(function.getClass()));
+        return type instanceof Class<?> plain && plain != void.class
+                ? DataType.of(plain).type()
+                : Object.class;
+    }
+
+    private static Optional<SerializedLambda> lambda(Serializable function) {
+        try {
+            Method replace = function.getClass().getDeclaredMethod("writeReplace");
+            return replace.trySetAccessible() && replace.invoke(function) instanceof SerializedLambda lambda
+                    ? Optional.of(lambda)
+                    : Optional.empty();
+        } catch (ReflectiveOperationException notALambda) {
+            return Optional.empty();
+        }
+    }
+
+    private static Type ofLambda(SerializedLambda lambda, ClassLoader loader) {
+        Class<?> inferred = MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader)
+                .returnType();
+        if (isComplete(inferred)) {
+            return inferred;
+        }
+        try {
+            MethodType signature = MethodType.fromMethodDescriptorString(lambda.getImplMethodSignature(), loader);
+            return Class.forName(lambda.getImplClass().replace('/', '.'), false, loader)
+                    .getDeclaredMethod(lambda.getImplMethodName(), signature.parameterArray())
+                    .getGenericReturnType();
+        } catch (ReflectiveOperationException aConstructor) {
+            return inferred;
+        }
+    }
+
+    private static Type ofClass(Class<?> type) {
+        List<Method> declared = Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals("apply") && !method.isBridge())
+                .toList();
+        return declared.size() == 1 ? declared.get(0).getGenericReturnType() : Object.class;
+    }
+
+    private static boolean isComplete(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return Arrays.stream(generic.getActualTypeArguments()).allMatch(ResultTypes::isComplete);
+        }
+        if (type instanceof WildcardType wildcard) {
+            return isComplete(wildcard.getUpperBounds()[0]);
+        }
+        if (type instanceof Class<?> plain) {
+            return plain.isArray()
+                    ? isComplete(plain.getComponentType())
+                    : plain != Object.class && plain.getTypeParameters().length == 0;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,2 @@
+/** Files of this machine as inputs and outputs of jobs. */
+package io.rondo.engine.data.disk;

@@ -1,0 +1,46 @@
+package io.rondo.engine.data.loop;
+
+/**
+ * The record that a task works on. A loop only notes its row here; where that came from is found out when a failure
+ * or a mapper asks. For one thread.
+ */
+public final class Cursor {
+    /** In place of an offset, for a record that came through a shuffle. Its place is its key. */
+    public static final long BY_KEY = Long.MIN_VALUE;
+
+    /** Where the rows of a batch came from. */
+    public interface Origins {
+        /** The name of a row's file or source, or its key; null if that is not known. */
+        Object place(int row);
+
+        /** The row's offset in its file or source, or {@link #BY_KEY}. */
+        long offset(int row);
+    }
+
+    private final Origins single;
+    public Origins origins;
+    public int row;
+
+    /** @param single tells the task's position while no batch is worked on */
+    public Cursor(Origins single) {
+        this.single = single;
+        this.origins = single;
+    }
+
+    public boolean isInBatch() {
+        return origins != single;
+    }
+
+    /** Says that no batch is worked on. */
+    public void leave() {
+        origins = single;
+    }
+
+    public Object place() {
+        return origins.place(row);
+    }
+
+    public long offset() {
+        return origins.offset(row);
+    }
+}

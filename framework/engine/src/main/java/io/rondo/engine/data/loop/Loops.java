@@ -1,0 +1,77 @@
+package io.rondo.engine.data.loop;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Copies the class of a loop for each combination of the classes that it calls. All tasks of a process share the
+ * copies, so each is compiled once.
+ */
+final class Loops {
+    /** Kept with a class of the job, so that they go away with its class loader. */
+    private static final ClassValue<Map<List<Class<?>>, Class<?>>> COPIES = new ClassValue<>() {
+        @Override
+        protected Map<List<Class<?>>, Class<?>> computeValue(Class<?> owner) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    private static final ClassValue<byte[]> CODE = new ClassValue<>() {
+        @Override
+        protected byte[] computeValue(Class<?> template) {
+            try (InputStream in =
+                    template.getResourceAsStream('/' + template.getName().replace('.', '/') + ".class")) {
+                return in.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    };
+
+    private Loops() {}
+
+    /**
+     * An instance of the copy for these objects' classes.
+     *
+     * @param template a class of this package with no lambda, no nested class and no use of another's private members
+     */
+    static <T> T copy(Class<T> loop, Class<? extends T> template, Object... callees) {
+        List<Class<?>> classes = new ArrayList<>(List.of(template));
+        Class<?> owner = template;
+        for (Object callee : callees) {
+            ClassLoader loader = callee.getClass().getClassLoader();
+            classes.add(callee.getClass());
+            if (owner == template && loader != null && loader != template.getClassLoader()) {
+                owner = callee.getClass();
+            }
+        }
+        return loop.cast(instanceOf(COPIES.get(owner).computeIfAbsent(classes, key -> define(template))));
+    }
+
+    private static Class<?> define(Class<?> template) {
+        try {
+            return MethodHandles.lookup()
+                    .defineHiddenClass(CODE.get(template), true)
+                    .lookupClass();
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(template + " cannot be copied", e);
+        }
+    }
+
+    static Object instanceOf(Class<?> type) {
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(type + " has no instances", e);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.rondo.engine.data.loop;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Gets the right to define classes that may use the private constructor and fields of a user's record. */
+final class Nestmates {
+    private static final String LOOKUP = "()Ljava/lang/invoke/MethodHandles$Lookup;";
+
+    private Nestmates() {}
+
+    /** Empty if the record is in a module that is not open, or if its class loader does not see the engine. */
+    static Optional<Lookup> of(Class<?> record) {
+        try {
+            if (Class.forName(RowGetter.class.getName(), false, record.getClassLoader()) != RowGetter.class) {
+                return Optional.empty();
+            }
+            Lookup lookup = MethodHandles.privateLookupIn(record, MethodHandles.lookup());
+            return Optional.of(
+                    lookup.hasFullPrivilegeAccess() ? lookup : MethodHandles.privateLookupIn(record, within(lookup)));
+        } catch (ReflectiveOperationException | SecurityException closed) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Only code of the same module may define a nestmate, and each class loader has a module of its own. Code of
+     * another may define an ordinary class in the package, though, and that class can hand out its own lookup.
+     */
+    private static Lookup within(Lookup outside) throws ReflectiveOperationException {
+        String name = outside.lookupClass().getName() + "$$Lookup";
+        Class<?> inside;
+        try {
+            inside = outside.defineClass(classWithLookup(name.replace('.', '/')));
+        } catch (LinkageError definedByAnotherThread) {
+            inside = outside.findClass(name);
+        }
+        Method lookup = inside.getDeclaredMethod("lookup");
+        lookup.setAccessible(true);
+        return (Lookup) lookup.invoke(null);
+    }
+
+    private static byte[] classWithLookup(String name) {
+        ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.visit(Opcodes.V17, Opcodes.ACC_FINAL | Opcodes.ACC_SYNTHETIC, name, null, "java/lang/Object", null);
+        MethodVisitor code = type.visitMethod(Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC, "lookup", LOOKUP, null, null);
+        code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/invoke/MethodHandles", "lookup", LOOKUP, false);
+        code.visitInsn(Opcodes.ARETURN);
+        code.visitMaxs(0, 0);
+        return type.toByteArray();
+    }
+}

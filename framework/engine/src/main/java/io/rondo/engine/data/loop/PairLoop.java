@@ -1,0 +1,35 @@
+package io.rondo.engine.data.loop;
+
+import io.rondo.api.Function2;
+
+/** Stores a function's result for pairs of rows: a key and its value, or the partners of a join. */
+public abstract class PairLoop {
+    Function2<Object, Object, Object> function;
+    RowGetter first;
+    RowGetter second;
+    RowSetter results;
+
+    public static PairLoop of(
+            Function2<Object, Object, Object> function, RowGetter first, RowGetter second, RowSetter results) {
+        PairLoop loop = Loops.copy(PairLoop.class, Template.class, function, first, second, results);
+        loop.function = function;
+        loop.first = first;
+        loop.second = second;
+        loop.results = results;
+        return loop;
+    }
+
+    /** The arrays name the two arguments and the result of each call. */
+    public abstract void run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor) throws Exception;
+
+    static final class Template extends PairLoop {
+        @Override
+        public void run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor) throws Exception {
+            for (int i = 0; i < count; i++) {
+                int row = rows[i];
+                cursor.row = row;
+                results.set(row, function.apply(first.get(firstRows[i]), second.get(secondRows[i])));
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.rondo.engine.data.loop;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Defines the getter and the setter of each shape once. They go away with the class loader of their type. */
+final class RowClasses {
+    private static final ClassValue<RowClasses> BY_TYPE = new ClassValue<>() {
+        @Override
+        protected RowClasses computeValue(Class<?> type) {
+            return new RowClasses(type.isRecord() ? Nestmates.of(type) : Optional.empty());
+        }
+    };
+
+    private final Optional<Lookup> nest;
+    private final Map<BitSet, Class<?>> getters = new ConcurrentHashMap<>();
+    private final Map<BitSet, Class<?>> setters = new ConcurrentHashMap<>();
+
+    private RowClasses(Optional<Lookup> nest) {
+        this.nest = nest;
+    }
+
+    static boolean canBuild(Class<?> record) {
+        return BY_TYPE.get(record).nest.isPresent();
+    }
+
+    static RowGetter getter(Shape shape) {
+        RowClasses classes = of(shape);
+        return (RowGetter) Loops.instanceOf(classes.getters.computeIfAbsent(
+                shape.components(), components -> classes.define(shape, RowCode.getter(shape))));
+    }
+
+    static RowSetter setter(Shape shape) {
+        RowClasses classes = of(shape);
+        return (RowSetter) Loops.instanceOf(classes.setters.computeIfAbsent(
+                shape.components(), components -> classes.define(shape, RowCode.setter(shape))));
+    }
+
+    /** The code for a single column of objects is the same for all types. */
+    private static RowClasses of(Shape shape) {
+        return BY_TYPE.get(RowCode.namesType(shape) ? shape.type() : Object.class);
+    }
+
+    private Class<?> define(Shape shape, byte[] code) {
+        try {
+            Lookup host = shape.isRecord() ? nest.orElseThrow() : MethodHandles.lookup();
+            return host.defineHiddenClass(code, true, Lookup.ClassOption.NESTMATE)
+                    .lookupClass();
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("no class can be defined beside " + shape.type(), e);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.rondo.engine.data.loop;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Pair;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How the keys or the values of a step lie in an array of columns. Immutable.
+ *
+ * <ul>
+ *   <li>A plain record has a column for each component. That of a component which no step needs is null. One more
+ *       column is 1 where the record itself is null; it is null as long as there is no such row.
+ *   <li>{@code Void} has no column.
+ *   <li>Any other type has one.
+ *   <li>A {@linkplain #ofPair pair} has the columns of two shapes side by side, all of which are always there.
+ * </ul>
+ */
+public final class Shape {
+    public static final Shape NOTHING = new Shape(Void.class, false, List.of(), new BitSet());
+
+    private static final ClassValue<Shape> WHOLE = new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+            Optional<Shape> components =
+                    type.isRecord() && PlainRecords.isPlain(type) ? ofComponents(type) : Optional.empty();
+            return components.orElseGet(() -> new Shape(type, false, List.of(type), first(1)));
+        }
+    };
+
+    private final Class<?> type;
+    private final boolean record;
+    private final List<Class<?>> columns;
+    private final BitSet needed;
+
+    /** Those of a pair's key and value; otherwise empty. */
+    private final List<Shape> sides;
+
+    private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed) {
+        this(type, record, columns, needed, List.of());
+    }
+
+    private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed, List<Shape> sides) {
+        this.sides = sides;
+        this.type = type;
+        this.record = record;
+        this.columns = columns;
+        this.needed = needed;
+    }
+
+    /** The shape with all components. */
+    public static Shape of(Class<?> type) {
+        return type == Void.class ? NOTHING : WHOLE.get(type);
+    }
+
+    /**
+     * The components of a record, plain or not, from which its getter builds it. Empty if the record's package is
+     * closed to the engine.
+     */
+    public static Optional<Shape> ofComponents(Class<?> record) {
+        if (!RowClasses.canBuild(record)) {
+            return Optional.empty();
+        }
+        List<Class<?>> columns = new ArrayList<>();
+        for (RecordComponent component : record.getRecordComponents()) {
+            columns.add(component.getType());
+        }
+        columns.add(boolean.class);
+        return Optional.of(new Shape(record, true, List.copyOf(columns), first(columns.size() - 1)));
+    }
+
+    /** The shape of a {@link Pair} as a key. It has no setter. */
+    public static Shape ofPair(Shape key, Shape value) {
+        List<Class<?>> columns = new ArrayList<>(key.columns);
+        columns.addAll(value.columns);
+        return new Shape(Pair.class, false, List.copyOf(columns), first(columns.size()), List.of(key, value));
+    }
+
+    private static BitSet first(int count) {
+        BitSet bits = new BitSet();
+        bits.set(0, count);
+        return bits;
+    }
+
+    /** The same shape without the components that are not among these. */
+    public Shape with(BitSet components) {
+        BitSet both = components();
+        both.and(components);
+        return record ? new Shape(type, true, columns, both) : this;
+    }
+
+    public Class<?> type() {
+        return type;
+    }
+
+    /** Whether it has a column for each component. */
+    public boolean isRecord() {
+        return record;
+    }
+
+    /** The types of all columns, needed or not. */
+    public List<Class<?>> columns() {
+        return columns;
+    }
+
+    public int width() {
+        return columns.size();
+    }
+
+    /** The columns that are always there. */
+    public BitSet components() {
+        return (BitSet) needed.clone();
+    }
+
+    /** Whether a column belongs to the shape, if it is there. */
+    public boolean has(int column) {
+        return needed.get(column) || (record && column == width() - 1);
+    }
+
+    /** Whether no object in its columns can change, so that a batch may hold them without copies. */
+    public boolean isImmutable() {
+        for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
+            if (Copies.needed(DataType.of(columns.get(i)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The column that tells which rows are null, or null if it is clear that none is. */
+    public Column nullsAmong(Column[] all) {
+        Column last = width() == 0 ? null : all[width() - 1];
+        return last == null || (!record && last.numbers != null && last.nulls == null) ? null : last;
+    }
+
+    /** @param nulls as {@link #nullsAmong} gave it */
+    public boolean isNull(Column nulls, int row) {
+        return record ? nulls.numbers[row] != 0 : nulls.isNull(row);
+    }
+
+    public Column[] allocate(int rows) {
+        Column[] all = new Column[width()];
+        for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
+            all[i] = Column.of(columns.get(i), rows);
+        }
+        return all;
+    }
+
+    public RowGetter getter() {
+        return sides.isEmpty() ? RowClasses.getter(this) : new PairGetter(sides.get(0), sides.get(1));
+    }
+
+    public RowSetter setter() {
+        return RowClasses.setter(this);
+    }
+}

@@ -1,0 +1,90 @@
+package io.rondo.engine.data.shuffle;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Partitioner;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.plan.bytes.ByteInput;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How records pass through the shuffle. {@code boundaries} are the upper bounds (exclusive) of the key ranges of a
+ * total order. Without boundaries and partitioner, the part of the key that determines the group is hashed. Only that
+ * part is compared with boundaries, so that no range ends inside a group. For the thread of one task.
+ */
+public record ShuffleShape<K, V>(
+        Codec<K> keys,
+        Codec<V> values,
+        Optional<Combiner<V>> fold,
+        Optional<Partitioner<K>> partitioner,
+        List<byte[]> boundaries,
+        int partitions,
+        GroupPartitions groupPartitions) {
+
+    public ShuffleShape(
+            Codec<K> keys,
+            Codec<V> values,
+            Optional<Combiner<V>> fold,
+            Optional<Partitioner<K>> partitioner,
+            List<byte[]> boundaries,
+            int partitions) {
+        this(keys, values, fold, partitioner, boundaries, partitions, new GroupPartitions());
+    }
+
+    /** The partition of an encoded key. */
+    public int partition(byte[] bytes, int offset, int length) {
+        if (partitions == 1) {
+            return 0;
+        }
+        if (partitioner.isPresent()) {
+            K key = keys.read(new ByteInput().reset(bytes, offset, length));
+            int chosen = partitioner.get().partition(key, partitions);
+            if (chosen < 0 || chosen >= partitions) {
+                throw new IllegalStateException(
+                        "the partitioner chose " + chosen + " of " + partitions + " partitions for the key " + key);
+            }
+            int group = keys.groupLength(bytes, offset, length);
+            if (group < length) {
+                groupPartitions.require(chosen, key, bytes, offset, group);
+            }
+            return chosen;
+        }
+        if (boundaries.isEmpty()) {
+            return KeyHash.partition(bytes, offset, keys.hashedLength(bytes, offset, length), partitions);
+        }
+        return rangeOf(bytes, offset, keys.groupLength(bytes, offset, length));
+    }
+
+    /**
+     * Throws if the user's partitioner sends this key to another partition than the one that got it. Records with equal
+     * keys would then be at several reducers, and each would give a result of its own.
+     */
+    public void requirePartition(int partition, Object key) {
+        if (partitioner.isPresent() && partitions > 1) {
+            @SuppressWarnings("unchecked")
+            int chosen = partitioner.get().partition((K) key, partitions);
+            if (chosen != partition) {
+                throw new IllegalStateException("partitionBy gave " + partition + " for the key " + key
+                        + " when it was mapped, and gives " + chosen
+                        + " now. It must give the same in every JVM, unlike hashCode() of an enum, or of a class"
+                        + " that does not define it.");
+            }
+        }
+    }
+
+    private int rangeOf(byte[] bytes, int offset, int length) {
+        int low = 0;
+        int high = boundaries.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            byte[] bound = boundaries.get(middle);
+            if (Arrays.compareUnsigned(bytes, offset, offset + length, bound, 0, bound.length) < 0) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+}

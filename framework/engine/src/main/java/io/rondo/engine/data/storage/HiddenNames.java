@@ -1,0 +1,56 @@
+package io.rondo.engine.data.storage;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The names of the hidden directories beside an output on a file system, on which its writer and its readers agree. */
+public final class HiddenNames {
+    /** Ends the name of the reservation. */
+    public static final String RESERVED = "reserved";
+
+    /** Comes before a submission's id in the name of the output that it has replaced. */
+    public static final String OLD = "old-";
+
+    /** Comes before a submission's id in the name of the directory that it needs to add to the output. */
+    public static final String ADDING = "adding-";
+
+    /** Where the output lies in that directory while files are moved into it. */
+    public static final String SET_ASIDE = "/out";
+
+    private static final Pattern OF_ADDITION = Pattern.compile("(?s)\\.(.+)\\.rondo-" + ADDING + "[^.]+");
+
+    /** An escaped byte in a URI. */
+    private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
+
+    /** Longest name of an output, in bytes, that leaves room for the additions. */
+    private static final int MAX_NAME = 200;
+
+    private HiddenNames() {}
+
+    /** How the URIs of the hidden directories beside an output begin. */
+    public static String beside(String output) {
+        int name = output.lastIndexOf('/') + 1;
+        return output.substring(0, name) + "." + shortened(output.substring(name)) + ".rondo-";
+    }
+
+    /** The name of the output, or the digest of a long one, if this is the name of a directory for adding to it. */
+    public static Optional<String> addedTo(String name) {
+        return Optional.of(OF_ADDITION.matcher(name)).filter(Matcher::matches).map(found -> found.group(1));
+    }
+
+    /**
+     * Replaces a long name by a digest: file systems allow names of 255 bytes, and hidden directories have the output's
+     * name with additions.
+     *
+     * @param name the last part of a URI
+     */
+    private static String shortened(String name) {
+        byte[] bytes = ESCAPED.matcher(name).replaceAll("x").getBytes(StandardCharsets.UTF_8);
+        return bytes.length <= MAX_NAME
+                ? name
+                : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,107 @@
+package io.rondo.engine.executed.io;
+
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Source;
+import io.rondo.api.io.Split;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.SourceSplits;
+import io.rondo.engine.recorded.EncodedSplit;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. A source whose data lies in files may return a {@link SplitReader} of them, and so have batches. */
+final class SourceReader implements SplitReader {
+    private static final int MAX_NAME = 500;
+
+    private final Source<?, ?, Split> source;
+    private final Optional<EncodedSplit> encoded;
+    private String name;
+    private RecordReader<?, ?> reader;
+    private long index = -1;
+
+    /** @param encoded empty if the source has no splits */
+    @SuppressWarnings("unchecked")
+    SourceReader(Source<?, ?, ?> source, Optional<EncodedSplit> encoded) {
+        this.source = (Source<?, ?, Split>) source;
+        this.encoded = encoded;
+        this.name = source.name();
+    }
+
+    @Override
+    public boolean next() throws Exception {
+        if (encoded.isEmpty()) {
+            return false;
+        } else if (opened() instanceof SplitReader files) {
+            return files.next();
+        }
+        try {
+            index++;
+            return reader.next();
+        } catch (Exception e) {
+            throw new ConnectorFailure(name, e);
+        }
+    }
+
+    @Override
+    public BatchReader nextInBatches(Class<?> rowClass) throws Exception {
+        return encoded.isPresent() && opened() instanceof SplitReader files ? files.nextInBatches(rowClass) : null;
+    }
+
+    private RecordReader<?, ?> opened() {
+        if (reader == null) {
+            try {
+                Split split = SourceSplits.decode(encoded.get(), source);
+                String text = split.toString();
+                name += text.length() > MAX_NAME ? "" : ", split " + text;
+                reader = source.open(split);
+            } catch (Exception e) {
+                throw new ConnectorFailure(name, e);
+            }
+        }
+        return reader;
+    }
+
+    @Override
+    public Object key() {
+        return reader.key();
+    }
+
+    @Override
+    public Object value() {
+        return reader.value();
+    }
+
+    @Override
+    public long offset() {
+        long own = reader.offset();
+        return own < 0 ? index : own;
+    }
+
+    @Override
+    public String input() {
+        return reader instanceof SplitReader files ? files.input() : name;
+    }
+
+    @Override
+    public boolean readsFiles() {
+        return reader instanceof SplitReader;
+    }
+
+    @Override
+    public long bytesRead() {
+        return reader instanceof SplitReader files ? files.bytesRead() : 0;
+    }
+
+    @Override
+    public double fraction() {
+        return reader.fraction();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (reader != null) {
+            reader.close();
+        }
+    }
+}

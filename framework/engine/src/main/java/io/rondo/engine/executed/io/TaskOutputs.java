@@ -1,0 +1,270 @@
+package io.rondo.engine.executed.io;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.OutputFormat;
+import io.rondo.api.io.RecordWriter;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.recorded.graph.ColumnDirectories;
+import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.plan.compress.CompressedOutput;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Writes the records of one attempt to part files and sinks. An engine asks for emitters, calls {@link #prepare} after
+ * the last record, and closes it in any case. What a sink throws comes as a {@link ConnectorFailure}. For one thread.
+ */
+public final class TaskOutputs implements Closeable {
+    private final StageGraph graph;
+    private final Stage stage;
+    private final int task;
+    private final OutputHost host;
+    private final OpenOutput[] open;
+    private final Map<Integer, String> receipts = new TreeMap<>();
+    /** Open files and writers, the last first. A writer may hold memory outside the heap, so all are closed. */
+    private final Deque<Closeable> resources = new ArrayDeque<>();
+
+    /** @param end makes what was emitted durable */
+    private record OpenOutput(Emitter<Object, Object> emitter, Optional<BatchWriter> batches, Closeable end) {}
+
+    private record Part(RecordWriter<Object, Object> writer, DeferredFile file) {}
+
+    public TaskOutputs(StageGraph graph, Stage stage, int task, OutputHost host) {
+        this.graph = graph;
+        this.stage = stage;
+        this.task = task;
+        this.host = host;
+        this.open = new OpenOutput[graph.plan().outputs().size()];
+    }
+
+    /**
+     * Opens an output at once, so that an attempt without records leaves an empty file, unless it writes to
+     * directories or adds to its output.
+     */
+    @SuppressWarnings("unchecked")
+    public Emitter<Object, Object> open(int output) throws IOException {
+        if (open[output] == null) {
+            OutputPlan<Object, Object> plan =
+                    (OutputPlan<Object, Object>) graph.plan().outputs().get(output);
+            if (plan.sink().isPresent()) {
+                open[output] = toSink(output, plan);
+            } else {
+                open[output] = plan.directory().isPresent() ? toDirectories(output, plan) : toFile(output, plan);
+            }
+        }
+        return open[output].emitter;
+    }
+
+    /** Takes batches for the file of an output that is open. Empty unless there is one file, whose format can. */
+    public Optional<BatchWriter> batches(int output) {
+        return open[output].batches;
+    }
+
+    /**
+     * The emitter of a named output, which is opened at its first record.
+     *
+     * @throws IllegalArgumentException if the plan has none of this name
+     */
+    public <K, V> Emitter<K, V> named(String name) {
+        List<OutputPlan<?, ?>> plans = graph.plan().outputs();
+        int output = IntStream.range(0, plans.size())
+                .filter(i -> plans.get(i).name().equals(name) && !plans.get(i).main())
+                .findFirst()
+                .orElseThrow(() -> OutputPlan.unknown(name));
+        return (key, value) -> {
+            try {
+                open(output).emit(key, value);
+            } catch (IOException e) {
+                throw unwritable(plans.get(output), e);
+            }
+        };
+    }
+
+    private OpenOutput toFile(int output, OutputPlan<Object, Object> plan) throws IOException {
+        Part part = part(output, plan, "");
+        RecordWriter<Object, Object> writer = part.writer;
+        return new OpenOutput(
+                (key, value) -> {
+                    try {
+                        part.file.create();
+                        writer.write(key, value);
+                    } catch (IOException e) {
+                        throw unwritable(plan, e);
+                    }
+                },
+                writer instanceof BatchWriter batches
+                                && plan.types().valueClass().isRecord()
+                        ? Optional.of(new OutputBatches(plan, batches, part.file))
+                        : Optional.empty(),
+                () -> release(part.writer, part.file));
+    }
+
+    private record OutputBatches(OutputPlan<?, ?> plan, BatchWriter out, DeferredFile file) implements BatchWriter {
+        @Override
+        public void write(Column[] components, int[] rows, int count) {
+            try {
+                if (count > 0) {
+                    file.create();
+                }
+                out.write(components, rows, count);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        }
+
+        @Override
+        public int refusedRow() {
+            return out.refusedRow();
+        }
+    }
+
+    private OpenOutput toDirectories(int output, OutputPlan<Object, Object> plan) throws IOException {
+        Function1<Object, String> names = plan.directory().orElseThrow();
+        DirectoryBuffer buffer = held(new DirectoryBuffer(
+                plan.types(),
+                host.scratch(),
+                names instanceof ColumnDirectories ? DirectoryNames::checked : DirectoryNames::path));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                buffer.add(directory(names, value), key, value);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        };
+        return new OpenOutput(emitter, Optional.empty(), () -> {
+            for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
+                Part part = part(output, plan, directory.path() + "/");
+                directory.copyTo(part.writer::write, host::progress);
+                release(part.writer, part.file);
+            }
+            release(buffer);
+        });
+    }
+
+    private static String directory(Function1<Object, String> names, Object value) {
+        try {
+            return names.apply(value);
+        } catch (Exception e) {
+            throw new IllegalArgumentException("The function that names the record's directory has failed: " + e, e);
+        }
+    }
+
+    private Part part(int output, OutputPlan<Object, Object> plan, String prefix) throws IOException {
+        OutputFormat<Object, Object> format =
+                CompressedOutput.bySetting(plan.files().orElseThrow().format(), host.compression());
+        String path = prefix + graph.partName(stage, task, output) + format.suffix();
+        DeferredFile file = held(new DeferredFile(() -> host.create(output, path)));
+        if (!prefix.isEmpty() || !host.adds(output)) {
+            file.create();
+        }
+        return new Part(held(format.open(file)), file);
+    }
+
+    private OpenOutput toSink(int output, OutputPlan<Object, Object> plan) throws IOException {
+        Sink<Object, Object> sink = plan.sink().orElseThrow();
+        Attempt attempt = new Attempt(
+                host.job(),
+                graph.writer(stage, task, output),
+                host.attempt(),
+                plan.types().valueClass());
+        SinkWriter<Object, Object> writer = ConnectorFailure.calling(sink.name(), () -> held(sink.open(attempt)));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                writer.write(key, value);
+            } catch (Exception e) {
+                throw new ConnectorFailure(sink.name(), e);
+            }
+        };
+        OpenOutput direct = new OpenOutput(emitter, Optional.empty(), () -> {
+            receipts.put(output, ConnectorFailure.calling(sink.name(), () -> Participant.checked(writer.prepare())));
+            release(writer);
+        });
+        return writer instanceof PartitionedWriter<Object, Object> partitioned
+                ? byPartition(plan, partitioned, direct)
+                : direct;
+    }
+
+    private OpenOutput byPartition(
+            OutputPlan<Object, Object> plan, PartitionedWriter<Object, Object> writer, OpenOutput direct)
+            throws IOException {
+        String sink = plan.destination().name();
+        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch(), name -> name));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            try {
+                buffer.add(ConnectorFailure.calling(sink, () -> writer.partitionOf(value)), key, value);
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        };
+        return new OpenOutput(emitter, Optional.empty(), () -> {
+            for (DirectoryBuffer.Directory partition; (partition = buffer.take()) != null; ) {
+                String name = partition.path();
+                ConnectorFailure.calling(sink, () -> {
+                    writer.begin(name);
+                    return null;
+                });
+                partition.copyTo(direct.emitter::emit, host::progress);
+            }
+            release(buffer);
+            if (host.isIncremental()) {
+                ConnectorFailure.calling(sink, writer::replaced).forEach(name -> host.replaces(sink + " at " + name));
+            }
+            direct.end.close();
+        });
+    }
+
+    private static UncheckedIOException unwritable(OutputPlan<?, ?> plan, IOException e) {
+        return new UncheckedIOException(
+                "the output " + (plan.main() ? "" : plan.name() + " ") + "cannot be written: " + e.getMessage(), e);
+    }
+
+    private <T extends Closeable> T held(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private void release(Closeable... finished) throws IOException {
+        for (Closeable resource : finished) {
+            resources.remove(resource);
+            resource.close();
+        }
+    }
+
+    /** Closes all files, and has the sinks' writers prepare. Returns their receipts by output. */
+    public Map<Integer, String> prepare() throws IOException {
+        for (OpenOutput output : open) {
+            if (output != null) {
+                output.end.close();
+            }
+        }
+        return receipts;
+    }
+
+    /** Closes all that was not prepared, even if some of it fails to close. */
+    @Override
+    public void close() throws IOException {
+        Closeable first = resources.pollLast();
+        try (first) {
+            if (first != null) {
+                close();
+            }
+        }
+    }
+}

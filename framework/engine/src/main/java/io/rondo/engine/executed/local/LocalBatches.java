@@ -1,0 +1,45 @@
+package io.rondo.engine.executed.local;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.planned.stage.Shuffle;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** What a local run gives the operators of a task. It counts nothing, and each task loads its own tables. */
+record LocalBatches(Cursor cursor, Path scratch, Function<Shuffle, LocalShuffle<Object, Object>> shuffles)
+        implements BatchHost {
+    @Override
+    public void readAll(Shuffle shuffle, Visitor visitor) throws Exception {
+        for (int part = 0; part < shuffle.partitions(); part++) {
+            for (EncodedRecord record : shuffles.apply(shuffle).records(part)) {
+                visitor.accept(new ByteView(record.key()), new ByteView(record.value()));
+            }
+        }
+    }
+
+    @Override
+    public <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
+        return load.call(Crew.ALONE);
+    }
+
+    @Override
+    public void failed() {}
+
+    @Override
+    public void progress() {}
+
+    @Override
+    public void spilled(long bytes) {}
+
+    @Override
+    public void reserve(long bytes) {}
+
+    @Override
+    public void sent(Shuffle shuffle, long offered, long travelling) {}
+
+    @Override
+    public void received(long records, long groups) {}
+}

@@ -1,0 +1,61 @@
+package io.rondo.engine.executed.local;
+
+import io.rondo.api.Program;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.io.RecordLimits;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.plan.format.RecordLimit;
+import io.rondo.plan.spi.LocalEngine;
+import io.rondo.testing.driver.Outcome;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Map;
+
+/** Plans a job as for a cluster, and runs its tasks one after the other. */
+public final class LocalJobEngine implements LocalEngine {
+    private final LocalStorage files = new LocalStorage();
+
+    @Override
+    public Program newProgram(Class<? extends Program> type) {
+        return Plans.program(type);
+    }
+
+    @Override
+    public Outcome run(Job job) throws Exception {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[0], Thread.currentThread().getContextClassLoader())) {
+            JobRequest request = JobRequest.of(
+                    new LoadedProgram(job.program().get(), loader),
+                    job.arguments(),
+                    job.files(),
+                    job.settings(),
+                    Settings.of(Map.of()),
+                    job.overwrite());
+            JobPlanner planner = new JobPlanner(
+                    this::storage, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
+            RecordLimit.Use limit = RecordLimits.use(request.settings());
+            try (limit;
+                    HeldResources held = new HeldResources()) {
+                return new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), this::storage).run();
+            }
+        }
+    }
+
+    private Storage storage(String uri) {
+        if (uri.startsWith("file:")) {
+            return files;
+        }
+        throw RondoException.user(
+                "unknown-scheme",
+                "LocalJobRunner reads and writes local files only, not " + uri + ". Run this job with a MiniCluster.");
+    }
+}

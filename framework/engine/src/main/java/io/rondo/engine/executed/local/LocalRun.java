@@ -1,0 +1,244 @@
+package io.rondo.engine.executed.local;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.shuffle.BroadcastTable;
+import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.io.DirectCommit;
+import io.rondo.engine.executed.io.SplitReader;
+import io.rondo.engine.executed.io.TaskOutputs;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.operator.BatchSource;
+import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.executed.task.StrictEmitter;
+import io.rondo.engine.executed.task.TaskHost;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.planned.stage.Operation;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.TaskNames;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.plan.spi.LocalEngine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Runs the tasks of one job in this thread, stage after stage, through the operators of any other job. As on a cluster, each task
+ * defines the plan anew, so that none sees another's mapper or reducer.
+ */
+final class LocalRun {
+    private final LocalEngine.Job job;
+    private final JobPlanner.PlannedJob planned;
+    private final Function<String, Storage> storages;
+    private final KeptCounters counters = new KeptCounters();
+    private final LocalOutputs results;
+    private final List<Map<Integer, String>> receipts = new ArrayList<>();
+    /** By the shuffles' ids. */
+    private final Map<Integer, LocalShuffle<Object, Object>> shuffles = new HashMap<>();
+    /** By the indexes of the planning stages. */
+    private final Map<Integer, byte[]> choices = new HashMap<>();
+
+    private final BitSet skipped = new BitSet();
+
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
+        this.job = job;
+        this.planned = planned;
+        this.storages = storages;
+        this.results = new LocalOutputs("local-" + UUID.randomUUID(), planned, new TreeMap<>());
+    }
+
+    /** @throws Exception unchanged from the user's code */
+    LocalEngine.Outcome run() throws Exception {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files;
+                DirectCommit sinks = new DirectCommit(planned.plan(), results.job())) {
+            sinks.reserve();
+            runTasks();
+            sinks.prepare(receipts);
+            sinks.publish();
+        } catch (ConnectorFailure e) {
+            throw (Exception) e.getCause();
+        }
+        return new LocalEngine.Outcome(results.files(), counters.values());
+    }
+
+    private void runTasks() throws Exception {
+        for (Stage stage : planned.graph().stages()) {
+            for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
+                JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
+                JobPlanner.requireSame(planned.plan().fingerprint(), plan);
+                new LocalTask(StageGraph.of(plan, planned.graph().sizes()), stage.index(), task).run();
+            }
+        }
+    }
+
+    private LocalShuffle<Object, Object> records(Shuffle shuffle) {
+        return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving()));
+    }
+
+    private final class LocalTask implements TaskHost {
+        private final StageGraph graph;
+        private final Stage stage;
+        private final int task;
+        private final TaskOutputs outputs;
+        private final LocalContext context;
+        private final List<StrictEmitter<Object, Object>> emitters = new ArrayList<>();
+
+        LocalTask(StageGraph graph, int stageIndex, int task) {
+            this.graph = graph;
+            this.stage = graph.stages().get(stageIndex);
+            this.task = task;
+            this.outputs = new TaskOutputs(graph, stage, task, results);
+            String attempt = TaskNames.attempt(TaskNames.stage(graph, stage), task, 0);
+            this.context = new LocalContext(attempt, task, job, planned.settings(), outputs, counters, storages);
+        }
+
+        void run() throws Exception {
+            try (outputs;
+                    Pipeline pipeline = new Pipeline(graph, stage, task, this)) {
+                pipeline.setup();
+                if (graph.head(stage, task).operation() instanceof Operation.Receive receive) {
+                    receive(receive.shuffle(), pipeline);
+                } else {
+                    read(planned.splits().get(graph.split(stage, task)), pipeline);
+                }
+                pipeline.cleanup();
+                if (stage.kind() == Stage.Kind.PLAN) {
+                    byte[] choice = pipeline.choice(JobLimits.MAX_CHOICE_BYTES);
+                    choices.put(stage.index(), choice);
+                    graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
+                }
+                emitters.forEach(StrictEmitter::check);
+                context.check();
+                receipts.add(outputs.prepare());
+            }
+        }
+
+        private void read(InputSplit split, Pipeline pipeline) throws Exception {
+            try (SplitReader reader = SplitReader.of(
+                    graph.plan(), split, slice -> storages.apply(slice.uri()).open(slice))) {
+                if (pipeline.source().isPresent()) {
+                    readBatches(reader, pipeline.source().get());
+                }
+                while (reader.next()) {
+                    context.at(reader.input(), reader.offset());
+                    BorrowedView<?> key = BorrowedView.of(reader.key());
+                    BorrowedView<?> value = BorrowedView.of(reader.value());
+                    pipeline.accept(key.value(), value.value());
+                    key.end();
+                    value.end();
+                }
+            }
+        }
+
+        private void readBatches(SplitReader reader, BatchSource source) throws Exception {
+            int[] rows = new int[Column.BATCH_ROWS];
+            for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
+                source.begin(slice, reader.input());
+                for (int count; (count = slice.nextBatch(rows)) >= 0; ) {
+                    context.at(reader.input(), reader.offset());
+                    source.accept(rows, count);
+                }
+            }
+        }
+
+        private void receive(Shuffle shuffle, Pipeline pipeline) throws Exception {
+            Groups<Object, Object> groups = new SortedGroups<>(
+                    shuffle.receiving(), records(shuffle).records(task).iterator());
+            while (groups.nextGroup()) {
+                pipeline.reduce(groups.key(), groups.values());
+            }
+        }
+
+        private Emitter<Object, Object> strict(Emitter<Object, Object> out) {
+            StrictEmitter<Object, Object> strict = new StrictEmitter<>(out);
+            emitters.add(strict);
+            return strict;
+        }
+
+        @Override
+        public Map<String, Path> files() {
+            return context.files();
+        }
+
+        @Override
+        public TaskContext context() {
+            return context;
+        }
+
+        @Override
+        public Emitter<Object, Object> send(Shuffle shuffle) {
+            ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
+            LocalShuffle<Object, Object> records = records(shuffle);
+            return strict((key, value) -> records.add(shape, key, value));
+        }
+
+        @Override
+        public Emitter<Object, Object> write(int output) throws IOException {
+            return strict(outputs.open(output));
+        }
+
+        @Override
+        public Optional<BatchWriter> batches(int output) {
+            return outputs.batches(output);
+        }
+
+        @Override
+        public Optional<BatchHost> batchHost() {
+            return Optional.of(new LocalBatches(context.cursor(), scratch(), LocalRun.this::records));
+        }
+
+        @Override
+        public Groups<ByteView, ByteView> partition(Shuffle shuffle) {
+            return new SortedGroups<>(
+                    shuffle.encoded(), records(shuffle).records(task).iterator());
+        }
+
+        @Override
+        public BroadcastTable table(Shuffle shuffle) {
+            BroadcastTable.Builder table = new BroadcastTable.Builder();
+            for (int part = 0; part < shuffle.partitions(); part++) {
+                for (EncodedRecord record : records(shuffle).records(part)) {
+                    table.add(record.key(), record.key().length, record.value(), 0, record.value().length);
+                }
+            }
+            return table.build();
+        }
+
+        @Override
+        public byte[] choice(Stage planning) {
+            return choices.get(planning.index());
+        }
+
+        @Override
+        public void count(String counter, long amount) {
+            counters.add(counter, amount);
+        }
+
+        @Override
+        public Path scratch() {
+            return results.scratch();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.executed.table.TextKeys;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Records on their way from one step to the next. A step that drops some passes on the same columns with a shorter
+ * list. It changes nothing of what it is given, and keeps no array.
+ *
+ * @param rows begins with the {@code count} rows of the records: ascending, and below {@link Column#BATCH_ROWS}
+ */
+record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins origins) {
+    /** The list of a batch that has all rows from the first. */
+    static final int[] ALL_ROWS = IntStream.range(0, Column.BATCH_ROWS).toArray();
+
+    private static final Column NO_NULL_RECORDS = Column.ofNumbers(Column.BATCH_ROWS);
+
+    /** The columns of keys or of values, which a reader may decode only now. */
+    interface Columns {
+        /** A column, valid in the listed rows at least. These are among those of all earlier calls. */
+        Column get(int index, int[] rows, int count) throws IOException;
+
+        /** Decodes all columns that a later step may ask for. */
+        default void load(int[] rows, int count) throws IOException {}
+
+        static Columns of(Column[] columns) {
+            return (index, rows, count) -> columns[index];
+        }
+    }
+
+    Column[] keys(Shape shape) throws IOException {
+        return columns(keys, shape);
+    }
+
+    /** The keys as a table compares them. */
+    Column[] tableKeys(Shape shape) throws IOException {
+        return TextKeys.canonical(shape, keys(shape), rows, count);
+    }
+
+    Column[] values(Shape shape) throws IOException {
+        return columns(values, shape);
+    }
+
+    private Column[] columns(Columns source, Shape shape) throws IOException {
+        Column[] columns = new Column[shape.width()];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = shape.has(i) ? source.get(i, rows, count) : null;
+        }
+        return columns;
+    }
+
+    /** To be called before different parts of the batch go different ways. */
+    void load() throws IOException {
+        keys.load(rows, count);
+        values.load(rows, count);
+    }
+
+    Batch withRows(int[] some, int howMany) {
+        return new Batch(some, howMany, keys, values, origins);
+    }
+
+    Batch withKeys(Column[] others) {
+        return new Batch(rows, count, Columns.of(others), values, origins);
+    }
+
+    Batch withValues(Column[] others) {
+        return new Batch(rows, count, keys, Columns.of(others), origins);
+    }
+
+    Batch withKeysAsValues() {
+        return new Batch(rows, count, Columns.of(new Column[0]), this.keys, origins);
+    }
+
+    /** Its keys get the shape of {@link Shape#ofPair}. */
+    Batch withPairsAsKeys(Shape key, Shape value) throws IOException {
+        Column[] both = Schema.concat(keys(key), values(value));
+        Arrays.setAll(both, i -> both[i] == null ? NO_NULL_RECORDS : both[i]);
+        return withKeys(both);
+    }
+
+    /** The reverse, for keys whose first so many columns stay keys. */
+    Batch withKeysAsPairs(int keyWidth) {
+        return new Batch(rows, count, keys, (index, some, n) -> keys.get(keyWidth + index, some, n), origins);
+    }
+
+    /** Points the cursor at this batch, for a loop over its rows. */
+    Cursor enter(Cursor cursor) {
+        cursor.origins = origins;
+        cursor.row = rows[0];
+        return cursor;
+    }
+}

@@ -1,0 +1,123 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.MapLoop;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.operator.NarrowSteps.Results;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/** Gives the batches of a task's readers to its steps. A column is decoded when the first step asks for it. */
+public final class BatchSource {
+    private final Shape components;
+    private final Cursor cursor;
+    private final BatchSink next;
+    private final Column[] decoded;
+    private final Column positions = Column.ofNumbers(Column.BATCH_ROWS);
+    private final Keys keys = new Keys();
+    private final Values values = new Values();
+    private final Origins origins = new Origins();
+    private BatchReader reader;
+    private String file;
+    private boolean hasPositions;
+
+    /**
+     * @param components those to read
+     * @param rows the shape in which the steps take the records
+     */
+    BatchSource(Shape components, Shape rows, Cursor cursor, BatchSink next) {
+        this.components = components;
+        this.cursor = cursor;
+        this.next = rows.isRecord() ? next : building(rows, next);
+        this.decoded = new Column[components.width()];
+    }
+
+    /** A constructor that checks or changes its arguments runs once for each row, and its objects go on. */
+    private BatchSink building(Shape rows, BatchSink steps) {
+        RowGetter getter = components.getter();
+        Results records = Results.of(rows);
+        MapLoop loop = MapLoop.of(record -> record, getter, records.setter());
+        return batch -> {
+            getter.bind(batch.values(components));
+            try {
+                loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+            } catch (Exception e) {
+                throw reader.refusal(cursor.row, e);
+            }
+            steps.accept(batch.withValues(records.columns()));
+        };
+    }
+
+    /** The class of the records that it takes. */
+    public Class<?> rowClass() {
+        return components.type();
+    }
+
+    /** Goes on to a reader that has not given a batch yet. */
+    public void begin(BatchReader another, String itsFile) {
+        reader = another;
+        file = itsFile;
+        reader.select(components.components());
+    }
+
+    /** Takes the rows that the reader has just listed. */
+    public void accept(int[] rows, int count) throws Exception {
+        if (count > 0) {
+            Arrays.fill(decoded, null);
+            hasPositions = false;
+            next.accept(new Batch(rows, count, keys, values, origins));
+            cursor.leave();
+        }
+    }
+
+    private final class Keys implements Batch.Columns {
+        @Override
+        public Column get(int index, int[] rows, int count) {
+            load(rows, count);
+            return positions;
+        }
+
+        @Override
+        public void load(int[] rows, int count) {
+            for (int i = 0; !hasPositions && i < count; i++) {
+                positions.numbers[rows[i]] = reader.key(rows[i]);
+            }
+            hasPositions = true;
+        }
+    }
+
+    private final class Values implements Batch.Columns {
+        @Override
+        public Column get(int index, int[] rows, int count) throws IOException {
+            // The last column stays null, since no row of a file is.
+            if (decoded[index] == null && index < decoded.length - 1) {
+                decoded[index] = reader.column(index, rows, count);
+            }
+            return decoded[index];
+        }
+
+        @Override
+        public void load(int[] rows, int count) throws IOException {
+            BitSet all = components.components();
+            for (int i = all.nextSetBit(0); i >= 0; i = all.nextSetBit(i + 1)) {
+                get(i, rows, count);
+            }
+        }
+    }
+
+    private final class Origins implements Cursor.Origins {
+        @Override
+        public Object place(int row) {
+            return file;
+        }
+
+        @Override
+        public long offset(int row) {
+            return reader.offset(row);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.ColumnEmitter;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.operator.NarrowSteps.Results;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.stage.Layouts.Layout;
+
+/**
+ * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
+ * failure stays, even if that code catches it, and other threads are refused.
+ */
+final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
+    private final BatchHost host;
+    private final Cursor cursor;
+    private final Results keys;
+    private final Results values;
+    private final BatchSink next;
+    private final Pace pace;
+    private final TaskThread thread = new TaskThread();
+    private final Object[] places = new Object[Column.BATCH_ROWS];
+    private final long[] offsets = new long[Column.BATCH_ROWS];
+    private int count;
+    private Throwable failure;
+
+    Collector(Layout layout, BatchHost host, BatchSink next) {
+        this.host = host;
+        this.cursor = host.cursor();
+        this.keys = Results.of(layout.keys());
+        this.values = Results.of(layout.values());
+        this.next = next;
+        this.pace = new Pace(layout.keys(), layout.values());
+    }
+
+    Emitter<Object, Object> emitter() {
+        return ColumnEmitter.of(keys.setter(), values.setter(), this);
+    }
+
+    @Override
+    public int next() {
+        thread.require();
+        if (failure != null) {
+            check();
+        }
+        return count;
+    }
+
+    @Override
+    public void filled() {
+        places[count] = cursor.place();
+        offsets[count] = cursor.offset();
+        if (++count >= pace.rows()) {
+            flush();
+        }
+    }
+
+    /** Passes on the records that wait.  */
+    void flush() {
+        check();
+        Cursor.Origins origins = cursor.origins;
+        int row = cursor.row;
+        try {
+            host.progress();
+            if (count > 0) {
+                pace.saw(Schema.concat(keys.columns(), values.columns()), Batch.ALL_ROWS, count);
+                next.accept(new Batch(
+                        Batch.ALL_ROWS,
+                        count,
+                        Batch.Columns.of(keys.columns()),
+                        Batch.Columns.of(values.columns()),
+                        this));
+            }
+        } catch (Throwable e) {
+            failure = e;
+            host.failed();
+            check();
+        }
+        count = 0;
+        cursor.origins = origins;
+        cursor.row = row;
+    }
+
+    /** Throws the first failure unchanged, if there is one. */
+    void check() {
+        thread.check();
+        if (failure != null) {
+            throw Unchecked.rethrow(failure);
+        }
+    }
+
+    @Override
+    public Object place(int row) {
+        return places[row];
+    }
+
+    @Override
+    public long offset(int row) {
+        return offsets[row];
+    }
+}

@@ -1,0 +1,119 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.planned.stage.Layouts;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Merges the states that the {@link FoldSender}s have sent. If a bucket's groups do not fit into the table, it is
+ * emptied into an {@link Overflow} each time that it is full, whose buckets are then merged in the same way.
+ */
+final class FoldReceiver extends ChunkReceiver {
+    private final Shape keys;
+    private final List<Shape> states;
+    private final FoldTable table;
+    private final long maxBytes;
+    private final BatchSink next;
+    private final Chunks chunks;
+    private final ColumnBuffer decoded;
+    private final KeyOrigins origins;
+    private final FoldedRows results;
+    private final Bucket bucket = new Bucket(1);
+    private long records;
+    private long groups;
+
+    /** @param next takes the groups as {@link FoldedRows} gives them */
+    FoldReceiver(Layouts.Fold fold, long maxBytes, BatchHost host, BatchSink next) {
+        super(host);
+        this.keys = fold.keys();
+        this.table = FoldTable.ofStates(keys, fold.columnar());
+        this.states = table.shapes().subList(1, table.shapes().size());
+        this.maxBytes = maxBytes;
+        this.next = next;
+        this.chunks = new Chunks(table.schema());
+        this.decoded = new ColumnBuffer(table.schema().width(), Column.BATCH_ROWS);
+        this.origins = new KeyOrigins(keys);
+        this.results = new FoldedRows(table);
+        host.reserve(maxBytes);
+        host.received(0, 0);
+    }
+
+    @Override
+    void add(ByteView chunk) throws Exception {
+        bucket.add(chunk);
+        records += decoded.size();
+    }
+
+    @Override
+    void end() throws Exception {
+        bucket.end();
+        host.received(records, groups);
+    }
+
+    @Override
+    public void close() throws IOException {
+        bucket.close();
+    }
+
+    private final class Bucket implements AutoCloseable {
+        private final int level;
+
+        /** Null while all groups fit. */
+        private Overflow overflow;
+
+        Bucket(int level) {
+            this.level = level;
+        }
+
+        void add(ByteView chunk) throws Exception {
+            host.progress();
+            decoded.clear();
+            chunks.decode(chunk, decoded);
+            Batch batch = origins.batch(decoded.columns(), decoded.size());
+            table.group(batch.keys(keys), batch.rows(), batch.count(), true);
+            for (int part = 0; part < states.size(); part++) {
+                Column[] columns = FoldedRows.states(batch, states, part);
+                table.merge(part, columns, batch.rows(), batch.count(), batch.enter(host.cursor()));
+            }
+            if (level <= Overflow.MAX_LEVEL && table.size() > 1 && table.bytes() > maxBytes) {
+                overflow = overflow == null ? new Overflow(host, level, chunk) : overflow;
+                spill();
+            }
+        }
+
+        private void spill() throws IOException {
+            overflow.write(keys, table.schema(), table.columns(), table.size());
+            table.clear();
+        }
+
+        void end() throws Exception {
+            if (overflow == null) {
+                groups += table.size();
+                results.drain(host, next);
+                return;
+            }
+            spill();
+            for (int number = 0; number < Overflow.BUCKETS; number++) {
+                try (Bucket smaller = new Bucket(level + 1)) {
+                    overflow.read(number, smaller::add);
+                    smaller.end();
+                }
+            }
+            close();
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (overflow != null) {
+                overflow.close();
+                overflow = null;
+            }
+        }
+    }
+}

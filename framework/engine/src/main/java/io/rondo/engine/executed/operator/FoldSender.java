@@ -1,0 +1,148 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.recorded.aggregate.Columnar;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Folds a task's records in a table before they are sent. When the table has outgrown the processor's cache, what it
+ * has done so far decides how it goes on:
+ *
+ * <ul>
+ *   <li>Hardly any key came twice: the next tables only collect rows, without a search.
+ *   <li>Equal keys came side by side: a small table folds them as well as a large one, so it is emptied.
+ *   <li>Keys came back later: it grows as far as its memory allows.
+ * </ul>
+ */
+final class FoldSender implements BatchSink {
+    private static final int CACHED_GROUPS = 1 << 16;
+
+    /** With fewer rows or runs than this for each group, keys do not come back. */
+    private static final double REPETITION = 1.1;
+
+    /** So many tables are filled without a search before the next one tries again. */
+    private static final int UNSEARCHED_TABLES = 15;
+
+    private final Layouts.Fold fold;
+    private final List<Argument> arguments;
+
+    /** For each part, the shape of the column that its function returns; null if it must be called. */
+    private final List<Shape> columns;
+
+    private final FoldTable table;
+    private final BatchHost host;
+    private final long maxBytes;
+    private final Shuffle shuffle;
+    private final Emitter<Object, Object> out;
+
+    /** Null if the shuffle takes sorted records. */
+    private final ChunkEmitter chunks;
+
+    private final FoldedRows groups;
+    private int unsearched;
+    private boolean growing;
+    private long rows;
+    private long runs;
+    private long offered;
+    private long emitted;
+
+    /**
+     * @param shuffle the one that {@code out} gives the records to; null if it does something else with them
+     * @param out takes chunks, or keys with partial results
+     */
+    FoldSender(Layouts.Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
+        this.fold = fold;
+        this.arguments = fold.columnar().parts().stream()
+                .map(part -> Argument.of(part.of(), fold.values()))
+                .toList();
+        this.columns = arguments.stream().map(Argument::resultsAsColumn).toList();
+        List<FoldTable.Input> inputs = new ArrayList<>();
+        for (Columnar.Part part : fold.columnar().parts()) {
+            Shape column = columns.get(inputs.size());
+            inputs.add(
+                    column == null
+                            ? new FoldTable.Input(arguments.get(inputs.size()).shape(), part.of(), part.start())
+                            : new FoldTable.Input(column, FoldTable.SAME, part.start()));
+        }
+        this.table = new FoldTable(fold.keys(), fold.columnar(), inputs);
+        this.host = host;
+        this.maxBytes = maxBytes;
+        this.shuffle = shuffle;
+        this.out = out;
+        this.chunks = shuffle != null && shuffle.inChunks()
+                ? new ChunkEmitter(fold.keys(), table.schema(), shuffle, out)
+                : null;
+        this.groups = new FoldedRows(table);
+        host.reserve(maxBytes);
+    }
+
+    @Override
+    public void accept(Batch batch) throws Exception {
+        table.group(batch.tableKeys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
+        for (int part = 0; part < arguments.size(); part++) {
+            Argument argument = arguments.get(part);
+            Column[] values =
+                    columns.get(part) == null ? batch.values(argument.shape()) : argument.results(batch, host.cursor());
+            table.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
+        }
+        offered += batch.count();
+        rows += batch.count();
+        runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
+        boolean large = !growing && table.size() >= CACHED_GROUPS;
+        if (table.bytes() > maxBytes || (large && runs < REPETITION * table.size())) {
+            boolean useless = rows < REPETITION * table.size();
+            unsearched = unsearched > 0 ? unsearched - 1 : useless ? UNSEARCHED_TABLES : 0;
+            flush();
+        } else {
+            growing |= large;
+        }
+    }
+
+    private void flush() throws Exception {
+        emitted += table.size();
+        if (chunks == null) {
+            groups.drain(host, partials());
+        } else {
+            chunks.emit(table.columns(), table.size());
+            table.clear();
+        }
+        growing = false;
+        rows = 0;
+        runs = 0;
+    }
+
+    private BatchSink partials() {
+        List<Shape> states = table.shapes().subList(1, table.shapes().size());
+        RowGetter keys = fold.keys().getter();
+        FoldedRows.Parts parts = new FoldedRows.Parts(states);
+        Columnar columnar = fold.columnar();
+        return batch -> {
+            keys.bind(batch.keys(fold.keys()));
+            for (int part = 0; part < states.size(); part++) {
+                parts.bind(part, FoldedRows.states(batch, states, part));
+            }
+            Cursor cursor = batch.enter(host.cursor());
+            for (int row = 0; row < batch.count(); row++) {
+                cursor.row = row;
+                out.emit(keys.get(row), columnar.partial().apply(parts.get(row)));
+            }
+        };
+    }
+
+    void finish() throws Exception {
+        flush();
+        if (chunks != null) {
+            host.sent(shuffle, offered - chunks.chunks(), emitted - chunks.chunks());
+        } else if (shuffle != null) {
+            host.sent(shuffle, offered - emitted, 0);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.FoldTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The groups of a {@link FoldTable} as batches, whose values are the states of all parts side by side. */
+final class FoldedRows {
+    private final FoldTable table;
+    private final KeyOrigins origins;
+    private final ColumnBuffer buffer;
+
+    FoldedRows(FoldTable table) {
+        this.table = table;
+        this.origins = new KeyOrigins(table.shapes().get(0));
+        this.buffer = new ColumnBuffer(table.schema().width(), Column.BATCH_ROWS);
+    }
+
+    /** Passes on all groups, in the order of their arrival. */
+    void drain(BatchHost host, BatchSink next) throws Exception {
+        Column[] columns = table.columns();
+        int[] rows = new int[Column.BATCH_ROWS];
+        for (int from = 0; from < table.size(); from += rows.length) {
+            host.progress();
+            int count = Math.min(rows.length, table.size() - from);
+            for (int i = 0; i < count; i++) {
+                rows[i] = from + i;
+            }
+            buffer.clear();
+            buffer.append(columns, rows, count);
+            next.accept(origins.batch(buffer.columns(), count));
+        }
+        table.clear();
+    }
+
+    /** The columns of one part's states in such a batch. */
+    static Column[] states(Batch batch, List<Shape> states, int part) throws Exception {
+        int first = 0;
+        for (Shape before : states.subList(0, part)) {
+            first += before.width();
+        }
+        Column[] columns = new Column[states.get(part).width()];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = batch.values().get(first + i, batch.rows(), batch.count());
+        }
+        return columns;
+    }
+
+    /** Gives each row as one array of its parts' objects, which it uses again. */
+    static final class Parts extends RowGetter {
+        private final RowGetter[] getters;
+        private final Object[] objects;
+
+        Parts(List<Shape> shapes) {
+            List<RowGetter> all = new ArrayList<>();
+            shapes.forEach(shape -> all.add(shape.getter()));
+            this.getters = all.toArray(new RowGetter[0]);
+            this.objects = new Object[getters.length];
+        }
+
+        void bind(int part, Column[] columns) {
+            getters[part].bind(columns);
+        }
+
+        @Override
+        public void bind(Column[] columns) {
+            throw new UnsupportedOperationException("each part is bound by itself");
+        }
+
+        @Override
+        public boolean isNull(int row) {
+            return false;
+        }
+
+        @Override
+        public Object[] get(int row) {
+            for (int i = 0; i < objects.length; i++) {
+                objects[i] = getters[i].get(row);
+            }
+            return objects;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.KeyFilter;
+import io.rondo.engine.executed.table.KeyHashes;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.stage.Shuffle;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
+final class JoinSender implements BatchSink {
+    /** Rows are collected until there are so many, or so many bytes, so that a chunk has some hundred. */
+    private static final int ROWS = 1 << 16;
+
+    private static final long BYTES = 4 << 20;
+
+    private final Layout layout;
+    private final Schema schema;
+    private final ColumnBuffer buffer;
+    private final BatchHost host;
+    private final Shuffle shuffle;
+    private final ChunkEmitter out;
+    private final boolean onlyKeys;
+    private final Optional<KeyFilter> filter;
+    private final long[] hashes = new long[Column.BATCH_ROWS];
+    private final int[] kept = new int[Column.BATCH_ROWS];
+    private long offered;
+    private long sent;
+    private long waiting;
+
+    /**
+     * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
+     * @param filter the keys of the other side, if rows without a partner can stay behind
+     */
+    JoinSender(
+            Layout layout,
+            boolean onlyKeys,
+            Optional<KeyFilter> filter,
+            BatchHost host,
+            Shuffle shuffle,
+            Emitter<Object, Object> out) {
+        this.layout = layout;
+        this.schema = new Schema(List.of(layout.keys(), layout.values()));
+        this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
+        this.host = host;
+        this.shuffle = shuffle;
+        this.out = new ChunkEmitter(layout.keys(), schema, shuffle, out);
+        this.onlyKeys = onlyKeys;
+        this.filter = filter;
+    }
+
+    @Override
+    public void accept(Batch batch) throws IOException {
+        Column[] keys = batch.tableKeys(layout.keys());
+        Batch some = onlyKeys ? batch.withRows(kept, withoutRuns(keys, batch.rows(), batch.count())) : batch;
+        if (filter.isPresent()) {
+            some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));
+        }
+        offered += batch.count();
+        if (some.count() == 0) {
+            return;
+        }
+        int before = buffer.size();
+        buffer.append(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
+        waiting += schema.weigh(buffer.columns(), before, buffer.size());
+        if (buffer.size() >= ROWS || waiting >= BYTES) {
+            flush();
+        }
+    }
+
+    private int withoutRuns(Column[] keys, int[] rows, int count) {
+        kept[0] = rows[0];
+        int found = 1;
+        if (keys.length == 1 && keys[0] != null && keys[0].numbers != null && keys[0].nulls == null) {
+            long[] numbers = keys[0].numbers;
+            for (int i = 1; i < count; i++) {
+                long difference = numbers[rows[i]] ^ numbers[rows[i - 1]];
+                kept[found] = rows[i];
+                found += (int) ((difference | -difference) >>> 63);
+            }
+            return found;
+        }
+        for (int i = 1; i < count; i++) {
+            kept[found] = rows[i];
+            found += KeyHashes.equal(keys, rows[i], keys, rows[i - 1]) ? 0 : 1;
+        }
+        return found;
+    }
+
+    private void flush() throws IOException {
+        out.emit(buffer.columns(), buffer.size());
+        sent += buffer.size();
+
+        waiting = 0;
+        buffer.clear();
+    }
+
+    void finish() throws IOException {
+        flush();
+        host.sent(shuffle, offered - out.chunks(), sent - out.chunks());
+    }
+
+    /** What the rows would take in a {@link JoinTable}, after {@link #finish}. */
+    long tableBytes() {
+        return out.tableBytes();
+    }
+}

@@ -1,0 +1,106 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.FilterLoop;
+import io.rondo.engine.data.loop.MapLoop;
+import io.rondo.engine.data.loop.MapperLoop;
+import io.rondo.engine.data.loop.PairLoop;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.RowSetter;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.stage.Layouts.Layout;
+
+/** The steps that work on one record after the other, and keep nothing. */
+record NarrowSteps(Cursor cursor) {
+    /** Columns for a batch of results, with their setter. */
+    record Results(Column[] columns, RowSetter setter) {
+        static Results of(Shape shape) {
+            Results results = new Results(shape.allocate(Column.BATCH_ROWS), shape.setter());
+            results.setter.bind(results.columns, Column.BATCH_ROWS);
+            return results;
+        }
+    }
+
+    BatchSink filter(Function1<Object, Object> test, Shape values, BatchSink next) {
+        Shape read = Argument.of(test, values).shape();
+        RowGetter getter = read.getter();
+        FilterLoop loop = FilterLoop.of(test, getter);
+        int[] kept = new int[Column.BATCH_ROWS];
+        return batch -> {
+            getter.bind(batch.values(read));
+            int count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
+            if (count > 0) {
+                next.accept(batch.withRows(kept, count));
+            }
+        };
+    }
+
+    BatchSink keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchSink next) {
+        Argument argument = Argument.of(function, values);
+        // Only a setter gives all NaNs the same bits, as keys need them.
+        boolean asIs = argument.resultsAsColumn() == keys && keys.type() != Double.class && keys.type() != Float.class;
+        Results results = asIs ? null : Results.of(keys);
+        BatchSink apply = asIs ? null : apply(function, argument.shape(), results);
+        return batch -> {
+            if (asIs) {
+                next.accept(batch.withKeys(argument.results(batch, cursor)));
+            } else {
+                apply.accept(batch);
+                next.accept(batch.withKeys(results.columns));
+            }
+        };
+    }
+
+    BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
+        Results results = Results.of(mapped);
+        BatchSink apply = apply(function, values, results);
+        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
+            apply.accept(batch);
+            paced.accept(batch.withValues(results.columns));
+        });
+    }
+
+    private BatchSink apply(Function1<Object, Object> function, Shape values, Results results) {
+        RowGetter getter = values.getter();
+        MapLoop loop = MapLoop.of(function, getter, results.setter);
+        return batch -> {
+            getter.bind(batch.values(values));
+            loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+        };
+    }
+
+    BatchSink mapWithKey(Function2<Object, Object, Object> function, Layout in, Shape mapped, BatchSink next) {
+        RowGetter keys = in.keys().getter();
+        RowGetter values = in.values().getter();
+        Results results = Results.of(mapped);
+        PairLoop loop = PairLoop.of(function, keys, values, results.setter);
+        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
+            keys.bind(batch.keys(in.keys()));
+            values.bind(batch.values(in.values()));
+            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
+            paced.accept(batch.withValues(results.columns));
+        });
+    }
+
+    /** Gives single records to a mapper. */
+    BatchSink through(Mapper<Object, Object, Object, Object> mapper, Layout in, Emitter<Object, Object> out) {
+        RowGetter keys = in.keys().getter();
+        RowGetter values = in.values().getter();
+        MapperLoop loop = MapperLoop.of(mapper, keys, values, out);
+        return batch -> {
+            keys.bind(batch.keys(in.keys()));
+            values.bind(batch.values(in.values()));
+            loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+        };
+    }
+
+    /** Gives single records to an emitter. */
+    BatchSink into(Layout in, Emitter<Object, Object> out) {
+        return through((key, value, emitter) -> emitter.emit(key, value), in, out);
+    }
+}

@@ -1,0 +1,81 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.Schema;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Makes batches shorter where a function returns large objects, of which a thousand might not fit into memory. It
+ * begins with few rows, and goes by a sample of the last results.
+ */
+final class Pace {
+    private static final long BATCH_BYTES = 4 << 20;
+    private static final int GROWTH = 8;
+    private static final int SAMPLES = 8;
+
+    private final Schema schema;
+    private int rows;
+
+    Pace(Shape... results) {
+        this.schema = new Schema(List.of(results));
+        this.rows = schema.varies() ? 2 : Column.BATCH_ROWS;
+    }
+
+    /** How many results the next batch may have. */
+    int rows() {
+        return rows;
+    }
+
+    /** Looks at a batch of results. */
+    void saw(Column[] results, int[] listed, int count) {
+        if (schema.varies()) {
+            long largest = 1;
+            for (int i = 0; i < count; i += count / SAMPLES + 1) {
+                largest = Math.max(largest, schema.weigh(results, listed[i], listed[i] + 1));
+            }
+            rows = (int) Math.max(1, Math.min(BATCH_BYTES / largest, Math.min(GROWTH * rows, Column.BATCH_ROWS)));
+        }
+    }
+
+    /**
+     * A step that is given its batches in parts, if its results may be large.
+     *
+     * @param results the columns in which it leaves them
+     * @param step makes the step, which passes its results to the sink that it is given
+     */
+    BatchSink around(Column[] results, BatchSink next, UnaryOperator<BatchSink> step) {
+        if (!schema.varies()) {
+            return step.apply(next);
+        }
+        BatchSink paced = step.apply(batch -> {
+            saw(results, batch.rows(), batch.count());
+            next.accept(batch);
+            if (rows < Column.BATCH_ROWS) {
+                forget(results, batch.rows(), batch.count());
+            }
+        });
+        return batch -> {
+            if (batch.count() <= rows) {
+                paced.accept(batch);
+                return;
+            }
+            batch.load();
+            for (int from = 0, to; from < batch.count(); from = to) {
+                to = Math.min(batch.count(), from + rows);
+                paced.accept(batch.withRows(Arrays.copyOfRange(batch.rows(), from, to), to - from));
+            }
+        };
+    }
+
+    /** The next results may be in other rows. */
+    private static void forget(Column[] results, int[] rows, int count) {
+        for (Column column : results) {
+            for (int i = 0; column != null && column.objects != null && i < count; i++) {
+                column.objects[rows[i]] = null;
+            }
+        }
+    }
+}

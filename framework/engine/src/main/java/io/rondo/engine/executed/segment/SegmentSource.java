@@ -1,0 +1,36 @@
+package io.rondo.engine.executed.segment;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/** The bytes of one encoded segment, in a file, in memory or on the network. */
+public interface SegmentSource {
+    /** The length of a source that is known only after reading it. */
+    long UNKNOWN = -1;
+
+    /** In bytes, or {@link #UNKNOWN}. */
+    long length();
+
+    InputStream open() throws IOException;
+
+    /** Whether it was fetched into a scratch file, since memory was too small. */
+    default boolean spilled() {
+        return false;
+    }
+
+    /** A segment of a file. */
+    static SegmentSource inFile(Path file, MapOutput.Segment segment) {
+        return new SegmentSource() {
+            @Override
+            public long length() {
+                return segment.length();
+            }
+
+            @Override
+            public InputStream open() throws IOException {
+                return new FileSegmentStream(file, segment.offset(), segment.length());
+            }
+        };
+    }
+}

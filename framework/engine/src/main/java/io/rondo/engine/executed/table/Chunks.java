@@ -1,0 +1,274 @@
+package io.rondo.engine.executed.table;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.Delimited;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.time.LocalDate;
+import java.util.Arrays;
+
+/**
+ * Encodes up to a batch of rows, column after column, to travel or to spill where their order does not matter. The
+ * bytes follow from the values alone. For one thread.
+ *
+ * <pre>
+ * chunk    rows column... padding:8
+ * column   MISSING | VALUES values | NULLABLE isNull:byte... values          only numbers are NULLABLE
+ * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
+ * strings  (slot | SLOTS+slot delimited | NOT_KEPT delimited)...             short ones are repeated by their slot
+ * others   delimited...
+ * </pre>
+ *
+ * The padding lets a number of any width be read as eight bytes.
+ *
+ * <p>Encoding and sorting each record would cost more than the rest of a typical query. Chunks are records of the
+ * sorted shuffle, keyed by bucket, so that fetching, checksums and recovery need no second path, on Spark either.
+ */
+public final class Chunks {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private static final int MISSING = 0;
+    private static final int VALUES = 1;
+    private static final int NULLABLE = 2;
+
+    /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with NOT_KEPT. */
+    private static final int SLOTS = 64;
+
+    private static final int NOT_KEPT = 2 * SLOTS;
+    private static final int SHORT_STRING = 32;
+
+    private static final int DAY_BITS = 5;
+    private static final int MONTH_BITS = 4;
+
+    /** No date has day 0. */
+    private static final long NO_DATE = 0;
+
+    /** The dates of so many packed numbers, 16 years, are kept to be shared between rows. */
+    private static final int KEPT_DATES = 1 << 13;
+
+    /** So many short strings are kept to be shared between the rows of all chunks. */
+    private static final int KEPT_STRINGS = 1 << 10;
+
+    private final Schema schema;
+    private final ByteOutput out = new ByteOutput(256);
+    private final ByteInput in = new ByteInput();
+    private final long[] numbers = new long[Column.BATCH_ROWS];
+    private final String[] strings = new String[SLOTS];
+    private LocalDate[] dates;
+    private String[] shared;
+    private long objectBytes;
+
+    public Chunks(Schema schema) {
+        this.schema = schema;
+    }
+
+    /** Encodes the rows that a part of a list names. The view is valid until the next call. */
+    public ByteView encode(Column[] columns, int[] rows, int from, int count) {
+        out.position = 0;
+        out.writeLength(count);
+        for (int i = 0; i < columns.length; i++) {
+            Column column = columns[i];
+            if (column == null) {
+                out.writeByte(MISSING);
+            } else if (column.numbers != null) {
+                writeNumbers(column, rows, from, count);
+            } else {
+                out.writeByte(VALUES);
+                writeObjects(i, column.objects, rows, from, count);
+            }
+        }
+        out.ensure(Long.BYTES);
+        LONGS.set(out.bytes, out.position, 0L);
+        return new ByteView().set(out.bytes, 0, out.position + Long.BYTES);
+    }
+
+    private void writeNumbers(Column column, int[] rows, int from, int count) {
+        long[] source = column.numbers;
+        for (int i = 0; i < count; i++) {
+            numbers[i] = source[rows[from + i]];
+        }
+        boolean nullable = false;
+        for (int i = 0; column.nulls != null && i < count && !nullable; i++) {
+            nullable = column.nulls[rows[from + i]];
+        }
+        out.writeByte(nullable ? NULLABLE : VALUES);
+        for (int i = 0; nullable && i < count; i++) {
+            boolean isNull = column.nulls[rows[from + i]];
+            out.writeByte(isNull ? 1 : 0);
+            numbers[i] = isNull ? 0 : numbers[i];
+        }
+        pack(count);
+    }
+
+    private void pack(int count) {
+        long min = Long.MAX_VALUE;
+        long max = Long.MIN_VALUE;
+        for (int i = 0; i < count; i++) {
+            min = Math.min(min, numbers[i]);
+            max = Math.max(max, numbers[i]);
+        }
+        int width = (Long.SIZE - Long.numberOfLeadingZeros(max - min) + Byte.SIZE - 1) / Byte.SIZE;
+        out.ensure(2 * Long.BYTES + 1 + width * count);
+        byte[] bytes = out.bytes;
+        LONGS.set(bytes, out.position, min);
+        bytes[out.position + Long.BYTES] = (byte) width;
+        int at = out.position + Long.BYTES + 1;
+        for (int i = 0; width > 0 && i < count; i++, at += width) {
+            LONGS.set(bytes, at, numbers[i] - min);
+        }
+        out.position = at;
+    }
+
+    private void writeObjects(int column, Object[] objects, int[] rows, int from, int count) {
+        if (schema.type(column) == LocalDate.class) {
+            for (int i = 0; i < count; i++) {
+                numbers[i] = packed((LocalDate) objects[rows[from + i]]);
+            }
+            pack(count);
+        } else if (schema.type(column) == String.class) {
+            Arrays.fill(strings, null);
+            for (int i = 0; i < count; i++) {
+                writeString((String) objects[rows[from + i]], schema.codec(column));
+            }
+        } else {
+            int before = out.position;
+            for (int i = 0; i < count; i++) {
+                schema.codec(column).write(objects[rows[from + i]], out);
+            }
+            objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
+        }
+    }
+
+    static long packed(LocalDate date) {
+        return date == null
+                ? NO_DATE
+                : ((long) date.getYear() << MONTH_BITS | date.getMonthValue()) << DAY_BITS | date.getDayOfMonth();
+    }
+
+    private void writeString(String text, Delimited<Object> codec) {
+        boolean isShort = text != null && text.length() <= SHORT_STRING;
+        int slot = isShort ? (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1) : 0;
+        if (isShort && text.equals(strings[slot])) {
+            out.writeByte(slot);
+            return;
+        }
+        objectBytes += Schema.weigh(text);
+        out.writeByte(isShort ? SLOTS + slot : NOT_KEPT);
+        codec.write(text, out);
+        if (isShort) {
+            strings[slot] = text;
+        }
+    }
+
+    /** Estimates the memory of the objects that all chunks so far will be decoded into. */
+    long objectBytes() {
+        return objectBytes;
+    }
+
+    /** The number of a chunk's rows. */
+    public static int rowsOf(ByteView chunk) {
+        return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
+    }
+
+    /** Appends a chunk's rows, with as many of their first columns as the schema has. */
+    public void decode(ByteView chunk, ColumnBuffer target) {
+        decode(chunk, target, target.extend(rowsOf(chunk)));
+    }
+
+    /** The same, into rows that the target has already. */
+    public void decode(ByteView chunk, ColumnBuffer target, int at) {
+        in.reset(chunk.bytes, chunk.offset, chunk.length);
+        int count = in.readLength();
+
+        for (int i = 0; i < schema.width(); i++) {
+            int form = in.bytes[in.position++];
+            if (form == MISSING) {
+                target.fillMissing(i, at, count);
+            } else if (Column.holdsNumbers(schema.type(i))) {
+                readNulls(target.nulls(i, form == NULLABLE), at, count, form == NULLABLE);
+                unpack(target.column(i, true).numbers, at, count);
+            } else {
+                readObjects(i, target.column(i, false).objects, at, count);
+            }
+        }
+    }
+
+    private void readNulls(boolean[] nulls, int at, int count, boolean nullable) {
+        for (int i = 0; nulls != null && i < count; i++) {
+            nulls[at + i] = nullable && in.bytes[in.position++] != 0;
+        }
+    }
+
+    private void unpack(long[] target, int at, int count) {
+        byte[] bytes = in.bytes;
+        long min = (long) LONGS.get(bytes, in.position);
+        int width = bytes[in.position + Long.BYTES];
+        long mask = width == Long.BYTES ? -1 : (1L << Byte.SIZE * width) - 1;
+        int from = in.position + Long.BYTES + 1;
+        for (int i = 0; i < count; i++, from += width) {
+            target[at + i] = min + ((long) LONGS.get(bytes, from) & mask);
+        }
+        in.position = from;
+    }
+
+    private void readObjects(int column, Object[] objects, int at, int count) {
+        if (schema.type(column) == LocalDate.class) {
+            dates = dates == null ? new LocalDate[KEPT_DATES] : dates;
+            unpack(numbers, 0, count);
+            for (int i = 0; i < count; i++) {
+                objects[at + i] = numbers[i] == NO_DATE ? null : date(numbers[i]);
+            }
+        } else if (schema.type(column) == String.class) {
+            for (int i = 0; i < count; i++) {
+                objects[at + i] = readString(schema.codec(column));
+            }
+        } else {
+            for (int i = 0; i < count; i++) {
+                objects[at + i] = schema.codec(column).read(in);
+            }
+        }
+    }
+
+    private LocalDate date(long packed) {
+        int slot = (int) packed & (KEPT_DATES - 1);
+        if (packed(dates[slot]) != packed) {
+            dates[slot] = LocalDate.of(
+                    (int) (packed >> (MONTH_BITS + DAY_BITS)),
+                    (int) (packed >> DAY_BITS) & ((1 << MONTH_BITS) - 1),
+                    (int) packed & ((1 << DAY_BITS) - 1));
+        }
+        return dates[slot];
+    }
+
+    private String readString(Delimited<Object> codec) {
+        int first = in.bytes[in.position++] & 0xFF;
+        if (first < SLOTS) {
+            return strings[first];
+        }
+        String text = (String) codec.read(in);
+        if (first < NOT_KEPT) {
+            text = share(text);
+            strings[first - SLOTS] = text;
+        }
+        return text;
+    }
+
+    /** A column with few values then has few objects, which stay in the processor's cache and are equal at a glance. */
+    private String share(String text) {
+        shared = shared == null ? new String[KEPT_STRINGS] : shared;
+        int first = (int) KeyHashes.mix(text.hashCode()) & (KEPT_STRINGS - 2);
+        for (int slot = first; slot < first + 2; slot++) { // two slots, so that two values do not evict each other
+            String kept = shared[slot];
+            if (kept != null && kept.hashCode() == text.hashCode() && kept.equals(text)) {
+                return kept;
+            }
+        }
+        shared[first + 1] = shared[first];
+        shared[first] = text;
+        return text;
+    }
+}

@@ -1,0 +1,123 @@
+package io.rondo.engine.executed.table;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Delimited;
+import io.rondo.engine.data.codec.NoCodecException;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.plan.bytes.ByteOutput;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/** The columns of several shapes side by side, such as those of a key and its value. For one thread. */
+public final class Schema {
+    /** The bytes of an object besides its content. */
+    private static final int OBJECT = 40;
+
+    private final Class<?>[] types;
+    private final List<Delimited<Object>> codecs = new ArrayList<>();
+
+    private final int arrayBytes;
+
+    /** The columns whose objects count besides. Enums and dates are shared between rows. */
+    private final int[] weighed;
+
+    private final BitSet withoutCodec = new BitSet();
+    private final ByteOutput encoded = new ByteOutput(64);
+
+    public Schema(List<Shape> shapes) {
+        List<Class<?>> all = new ArrayList<>();
+        int[] objects = new int[shapes.stream().mapToInt(Shape::width).sum()];
+        int count = 0;
+        int bytes = 0;
+        for (Shape shape : shapes) {
+            for (int i = 0; i < shape.width(); i++) {
+                Class<?> type = shape.columns().get(i);
+                if (shape.components().get(i)) {
+                    bytes += Column.holdsNumbers(type) ? Long.BYTES : Integer.BYTES;
+                    if (!Column.holdsNumbers(type) && !type.isEnum() && type != LocalDate.class) {
+                        objects[count++] = all.size();
+                    }
+                }
+                all.add(type);
+                codecs.add(null);
+            }
+        }
+        this.types = all.toArray(new Class<?>[0]);
+        this.arrayBytes = bytes;
+        this.weighed = Arrays.copyOf(objects, count);
+    }
+
+    /** The columns of two shapes side by side. */
+    public static Column[] concat(Column[] first, Column[] second) {
+        Column[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
+    }
+
+    public int width() {
+        return types.length;
+    }
+
+    Class<?> type(int column) {
+        return types[column];
+    }
+
+    Delimited<Object> codec(int column) {
+        if (codecs.get(column) == null) {
+            codecs.set(column, new Delimited<>(Codecs.value(DataType.of(types[column]))));
+        }
+        return codecs.get(column);
+    }
+
+    /** The bytes of a row in the arrays. */
+    int arrayBytes() {
+        return arrayBytes;
+    }
+
+    /** Whether rows may differ in size. */
+    public boolean varies() {
+        return weighed.length > 0;
+    }
+
+    /**
+     * Estimates the memory of a range of rows. It follows from their values alone, so that a task that runs again
+     * finds its tables full at the same rows.
+     */
+    public long weigh(Column[] columns, int from, int to) {
+        long bytes = (long) arrayBytes * (to - from);
+        for (int column : weighed) {
+            for (int row = from; row < to; row++) {
+                bytes += weigh(column, columns[column].objects[row]);
+            }
+        }
+        return bytes;
+    }
+
+    private long weigh(int column, Object value) {
+        if (value == null || value instanceof String) {
+            return weigh((String) value);
+        }
+        encoded.position = 0;
+        if (!withoutCodec.get(column)) {
+            try {
+                codec(column).write(value, encoded);
+            } catch (NoCodecException e) {
+                withoutCodec.set(column); // records that stay within a stage need none
+            }
+        }
+        return weighEncoded(1, encoded.position);
+    }
+
+    static long weigh(String text) {
+        return text == null ? 0 : OBJECT + (long) text.length();
+    }
+
+    static long weighEncoded(int objects, int bytes) {
+        return (long) OBJECT * objects + 2L * bytes;
+    }
+}

@@ -1,0 +1,155 @@
+package io.rondo.engine.executed.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.plan.bytes.ByteOutput;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.function.UnaryOperator;
+
+/**
+ * Joins two sides that are sorted by their encoded keys. It is given the records of the left side, and reads the right
+ * side as far as each key. It buffers the right values of one key; a cogroup buffers the left ones too.
+ */
+final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeable {
+    private final JoinType type;
+    private final boolean matchesNull;
+    private final Function2<Object, Object, Object> function;
+    private final Codec<Object> keys;
+    private final UnaryOperator<Object> copyLeft;
+    private final Groups<ByteView, ByteView> right;
+    private final TaskHost host;
+    private final ValueBuffer leftValues;
+    private final ValueBuffer rightValues;
+    private final ByteOutput encoded = new ByteOutput(64);
+    /** The encoded key of the last left record; null before the first. */
+    private byte[] group;
+    /** Whether the right side stands at a group that was not taken yet. */
+    private boolean hasRight;
+    /** Whether the last left record has a partner. */
+    private boolean found;
+
+    MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host) throws IOException {
+        this.type = join.type();
+        this.matchesNull = join.matchesNull();
+        this.function = join.function();
+        this.keys = join.left().keys();
+        this.copyLeft = Copies.of(join.leftType());
+        this.right = right;
+        this.host = host;
+        this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
+        this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
+        this.hasRight = right.nextGroup();
+    }
+
+    @Override
+    public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+        encoded.position = 0;
+        keys.write(key, encoded);
+        if (group == null || !Arrays.equals(group, 0, group.length, encoded.bytes, 0, encoded.position)) {
+            endGroup(out);
+            beginGroup(key, out);
+        }
+        if (type == JoinType.COGROUP) {
+            leftValues.add(value);
+            return;
+        }
+        if (type.filters()) {
+            if (found == (type == JoinType.SEMI)) {
+                out.emit(key, value);
+            }
+            return;
+        }
+        Iterator<Object> partners = rightValues.iterator();
+        if (!found && type.keepsLeft()) {
+            out.emit(key, function.apply(value, null));
+        }
+        while (partners.hasNext()) {
+            Object partner = partners.next();
+            // The function may change the value, which further partners need as it was.
+            out.emit(key, function.apply(partners.hasNext() ? copyLeft.apply(value) : value, partner));
+        }
+    }
+
+    private void beginGroup(Object key, Emitter<Object, Object> out) throws Exception {
+        group = Arrays.copyOf(encoded.bytes, encoded.position);
+        ByteView wanted = new ByteView(group);
+        while (hasRight && right.key().compareTo(wanted) < 0) {
+            passRight(out);
+        }
+        found = hasRight && (key != null || matchesNull) && right.key().equals(wanted);
+        if (found) {
+            if (!type.filters()) {
+                bufferRight();
+            }
+            hasRight = right.nextGroup();
+        }
+    }
+
+    private void endGroup(Emitter<Object, Object> out) throws Exception {
+        if (group != null && type == JoinType.COGROUP) {
+            emit(keys.decode(group), leftValues, rightValues, out);
+        }
+        leftValues.clear();
+        rightValues.clear();
+    }
+
+    /** Emits the result of a key that the task's input has passed. */
+    private void emit(Object key, Object left, Object partner, Emitter<Object, Object> out) throws Exception {
+        try {
+            out.emit(key, function.apply(left, partner));
+        } catch (Exception | Error e) {
+            host.failedAt(key);
+            throw e;
+        }
+    }
+
+    private void bufferRight() throws IOException {
+        for (ByteView value : right.values()) {
+            host.context().progress();
+            rightValues.addEncoded(value.bytes, value.offset, value.length);
+        }
+    }
+
+    /** Moves past a group of the right side that has no partner. */
+    private void passRight(Emitter<Object, Object> out) throws Exception {
+        host.context().progress();
+        if (type.keepsRight()) {
+            Object key = keys.decode(right.key().copy());
+            bufferRight();
+            if (type == JoinType.COGROUP) {
+                emit(key, leftValues, rightValues, out);
+            } else {
+                for (Object value : rightValues) {
+                    emit(key, null, value, out);
+                }
+            }
+            rightValues.clear();
+        }
+        hasRight = right.nextGroup();
+    }
+
+    @Override
+    public void cleanup(Emitter<Object, Object> out) throws Exception {
+        endGroup(out);
+        while (hasRight && type.keepsRight()) {
+            passRight(out);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (leftValues) {
+            rightValues.close();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the operators of one task, the same in every engine. Start with {@link io.rondo.engine.executed.task.Pipeline}. */
+package io.rondo.engine.executed.task;

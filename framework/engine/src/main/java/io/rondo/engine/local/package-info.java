@@ -1,2 +1,0 @@
-/** Runs whole jobs in one thread and in memory, behind {@link io.rondo.api.local.LocalJobRunner}. */
-package io.rondo.engine.local;

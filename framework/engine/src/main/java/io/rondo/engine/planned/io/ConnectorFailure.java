@@ -1,0 +1,41 @@
+package io.rondo.engine.planned.io;
+
+import io.rondo.api.IllegalPlan;
+import java.io.UncheckedIOException;
+import java.util.concurrent.Callable;
+
+/** Carries what a source or a sink has thrown, so that an engine can tell it from its own failures. */
+public final class ConnectorFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String connector;
+
+    public ConnectorFailure(String connector, Exception cause) {
+        super(connector + ": " + (cause instanceof IllegalPlan ? cause.getMessage() : cause), cause);
+        this.connector = connector;
+    }
+
+    /** Calls the source or sink of this name. */
+    public static <T> T calling(String connector, Callable<T> call) {
+        try {
+            return call.call();
+        } catch (Exception e) {
+            throw new ConnectorFailure(connector, e);
+        }
+    }
+
+    /** The name of the source or sink. */
+    public String connector() {
+        return connector;
+    }
+
+    /** Whether it says that the job cannot run. */
+    public boolean isRefusal() {
+        return getCause() instanceof IllegalPlan;
+    }
+
+    /** Whether the other system may have failed for a time. Unchecked exceptions are taken for faults of the code. */
+    public boolean isTransient() {
+        return !(getCause() instanceof RuntimeException) || getCause() instanceof UncheckedIOException;
+    }
+}

@@ -1,0 +1,133 @@
+package io.rondo.engine.planned.io;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Committer;
+import io.rondo.api.io.JointSink;
+import io.rondo.api.io.Origin;
+import io.rondo.api.io.Sink;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The sinks of a job that share a committer: one sink, or a group of joint ones. Each step makes a new committer and
+ * closes it. What a sink throws comes as a {@link ConnectorFailure}.
+ */
+public final class Participant {
+    /** Limits what writers and committers return, since manifests and the journal hold it. */
+    public static final int MAX_RECEIPT_BYTES = 1024;
+
+    private final String job;
+    private final List<Integer> outputs = new ArrayList<>();
+    private final List<Sink<?, ?>> sinks = new ArrayList<>();
+
+    private interface Action {
+        void run(Committer committer) throws Exception;
+    }
+
+    private Participant(String job) {
+        this.job = job;
+    }
+
+    /** @param job as {@link io.rondo.api.io.Attempt#job} */
+    public static List<Participant> of(JobPlan plan, String job) {
+        Map<Object, Participant> groups = new LinkedHashMap<>();
+        for (int output = 0; output < plan.outputs().size(); output++) {
+            if (plan.outputs().get(output).destination() instanceof Sink<?, ?> sink) {
+                Object group =
+                        sink instanceof JointSink<?, ?> joint ? List.of(joint.getClass(), joint.group()) : output;
+                Participant participant = groups.computeIfAbsent(group, absent -> new Participant(job));
+                participant.outputs.add(output);
+                participant.sinks.add(sink);
+            }
+        }
+        return List.copyOf(groups.values());
+    }
+
+    /** Lets each sink of a plan {@linkplain Sink#check refuse} the job. */
+    public static void check(JobPlan plan) {
+        List<Origin<?, ?>> inputs =
+                plan.inputs().stream().<Origin<?, ?>>map(InputPlan::origin).toList();
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            output.sink()
+                    .ifPresent(sink -> ConnectorFailure.calling(sink.name(), () -> {
+                        sink.check(inputs);
+                        return null;
+                    }));
+        }
+    }
+
+    /** Its places among the plan's outputs, ascending. */
+    public List<Integer> outputs() {
+        return List.copyOf(outputs);
+    }
+
+    /** The names of its sinks. */
+    public String name() {
+        return sinks.stream().map(Sink::name).collect(Collectors.joining(" and "));
+    }
+
+    /**
+     * Tells more sinks apart than {@link #name}, which leaves out the parameters of a database's URL, such as its schema.
+     * It is equal in all processes, and may hold secrets.
+     */
+    public String identity() {
+        Sink<?, ?> first = sinks.get(0);
+        String group = first instanceof JointSink<?, ?> joint && joint.group() instanceof String text ? text : "";
+        return first.getClass().getName() + "\n" + name() + "\n" + group;
+    }
+
+    public void reserve(long call) {
+        run(call, Committer::reserve);
+    }
+
+    /** @param receipts of each task's chosen attempt, as {@link TaskOutputs#prepare} returns them */
+    public String prepare(long call, List<Map<Integer, String>> receipts) {
+        List<String> written = outputs.stream()
+                .flatMap(output -> receipts.stream().map(task -> task.get(output)))
+                .filter(Objects::nonNull)
+                .toList();
+        StringBuilder prepared = new StringBuilder();
+        run(call, committer -> prepared.append(checked(committer.prepare(written))));
+        return prepared.toString();
+    }
+
+    public void publish(long call, String prepared) {
+        run(call, committer -> committer.publish(prepared));
+    }
+
+    public void clean(long call, Optional<String> published) {
+        run(call, committer -> committer.clean(published));
+    }
+
+    private void run(long call, Action step) {
+        try (Committer committer = committer(call)) {
+            step.run(committer);
+        } catch (Exception e) {
+            throw new ConnectorFailure(name(), e);
+        }
+    }
+
+    private Committer committer(long call) throws Exception {
+        return sinks.get(0) instanceof JointSink<?, ?> first
+                ? first.committer(
+                        sinks.stream().map(sink -> (JointSink<?, ?>) sink).toList(), job, call)
+                : sinks.get(0).committer(job, call);
+    }
+
+    public static String checked(String receipt) {
+        if (receipt == null || receipt.getBytes(StandardCharsets.UTF_8).length > MAX_RECEIPT_BYTES) {
+            throw new IllegalPlan("prepare must return a text of at most " + MAX_RECEIPT_BYTES
+                    + " bytes. Store what is larger in the sink, and return its name.");
+        }
+        return receipt;
+    }
+}

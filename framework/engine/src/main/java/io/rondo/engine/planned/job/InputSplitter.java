@@ -1,0 +1,322 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.api.Input;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.Increment;
+import io.rondo.api.io.IncrementalSource;
+import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.Source;
+import io.rondo.api.io.Split;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.SourceSplits;
+import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.compress.Decompression;
+import io.rondo.plan.compress.UnreadableInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the
+ * split size. Blocks and small files on the same host are packed together up to that size, so that ten thousand tiny
+ * files do not make ten thousand tasks.
+ */
+public final class InputSplitter {
+    /** The approximate size of decompressed text in relation to its compressed size. */
+    private static final int GROWTH = 4;
+
+    /** Limits the size of a split's description. */
+    private static final int MAX_SLICES = 2_000;
+
+    /** A tiny split size gives each small file a task, and not each of its bytes. */
+    private static final int MIN_SLICE_BYTES = 8 << 10;
+
+    /** The bytes that a split takes at least, as objects and in the job's file. */
+    private static final int HEAP_PER_SPLIT = 400;
+
+    private final Function<String, Storage> storages;
+    private final BucketOutputs.Versions versions = new BucketOutputs.Versions();
+    private final long splitBytes;
+    private final Map<String, String> settings;
+
+    /**
+     * @param storages finds the storage of a URI
+     * @param splitBytes the size up to which slices are packed together
+     */
+    public InputSplitter(Function<String, Storage> storages, long splitBytes) {
+        this(storages, splitBytes, Map.of());
+    }
+
+    /** @param settings those of the job, which may name the compression of its inputs */
+    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings) {
+        this.storages = storages;
+        this.splitBytes = splitBytes;
+        this.settings = settings;
+    }
+
+    /** @param resolve turns a path of the plan into a URI */
+    public List<InputSplit> split(JobPlan plan, Function<String, String> resolve) {
+        return split(plan, resolve, input -> Optional.empty(), input -> Optional.empty());
+    }
+
+    /** The same with only what is new in the incremental inputs. */
+    List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments) {
+        return split(plan, resolve, increments::files, increments::splits);
+    }
+
+    private List<InputSplit> split(
+            JobPlan plan,
+            Function<String, String> resolve,
+            IntFunction<Optional<List<Found>>> newFiles,
+            IntFunction<Optional<List<? extends Split>>> newSplits) {
+        List<InputSplit> splits = new ArrayList<>();
+        for (int input = 0; input < plan.inputs().size(); input++) {
+            InputPlan<?, ?> description = plan.inputs().get(input);
+            if (description.source().isPresent()) {
+                splits.addAll(fromSource(input, description.source().get(), newSplits.apply(input)));
+            } else {
+                Input<?, ?> files = description.files().orElseThrow();
+                splits.addAll(
+                        fromFiles(input, files, newFiles.apply(input).orElseGet(() -> list(files, resolve, false))));
+            }
+        }
+        requireTaskLimit(splits.size());
+        return splits;
+    }
+
+    private static void requireTaskLimit(int splits) {
+        if (splits > JobLimits.MAX_TASKS) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "The input makes more than " + JobLimits.MAX_TASKS
+                            + " map tasks. Raise rondo.split-size, or have the program make fewer.");
+        }
+        long heap = Runtime.getRuntime().maxMemory();
+        if (splits > heap / HEAP_PER_SPLIT) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "The input makes more than " + heap / HEAP_PER_SPLIT
+                            + " map tasks, too many to plan with a heap of " + (heap >> 20)
+                            + " MiB. Raise rondo.split-size, have the program make fewer, or raise the heap with RONDO_HEAP_MB.");
+        }
+    }
+
+    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source, Optional<List<? extends Split>> known) {
+        return asking(
+                source,
+                () -> known.isPresent()
+                        ? SourceSplits.of(input, source, known.get(), InputSplitter::requireTaskLimit)
+                        : SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit));
+    }
+
+    /** What a source has after a position. */
+    Increment<?> increment(IncrementalSource<?, ?, ?> source, Optional<String> position) {
+        return asking(
+                source,
+                () -> ConnectorFailure.calling(
+                        source.name(),
+                        () -> Objects.requireNonNull(
+                                source.splitsAfter(position, splitBytes), "splitsAfter returned null")));
+    }
+
+    private <T> T asking(Source<?, ?, ?> source, Supplier<T> question) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
+            return question.get();
+        } catch (ConnectorFailure e) {
+            throw new RondoException(ErrorKind.USER, "input-unreadable", "Cannot read " + e.getMessage(), e);
+        } catch (LinkageError e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "input-unreadable",
+                    "Cannot read " + source.name() + ": "
+                            + MissingClass.advice(e).orElseGet(e::toString),
+                    e);
+        }
+    }
+
+    /** @param drained whether the input was read before, and its files may have been taken away since */
+    List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained) {
+        InputFiles files = new InputFiles(storages, resolve, versions, drained);
+        List<Found> all = new ArrayList<>();
+        for (String path : description.paths()) {
+            try {
+                all.addAll(files.of(path));
+            } catch (IOException e) {
+                throw unreadable(path, e);
+            }
+        }
+        return all;
+    }
+
+    private List<InputSplit> fromFiles(int input, Input<?, ?> description, List<Found> files) {
+        Packer packer = new Packer(input);
+        Optional<String> compression = WholeFiles.namedCompression(description, settings);
+        try {
+            for (Found found : files) {
+                add(packer, found, description.format(), compression);
+            }
+        } catch (IOException e) {
+            throw unreadable(description.name(), e);
+        }
+        return packer.finish();
+    }
+
+    private static RondoException unreadable(String path, IOException e) {
+        String message = e instanceof UnreadableInput ? e.getMessage() : "The input " + path + " cannot be read: " + e;
+        return new RondoException(ErrorKind.USER, "input-unreadable", message, e);
+    }
+
+    private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression)
+            throws IOException {
+        Storage storage = found.storage();
+        Storage.Entry file = found.file();
+        List<FileSlice> blocks = storage.blocks(file);
+        long most = Math.max(MIN_SLICE_BYTES, splitBytes);
+        List<String> hosts = blocks.isEmpty() ? List.of() : blocks.get(0).hosts();
+        FileSlice all = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), hosts, compression);
+        Optional<Decompression> named = format.decompresses() ? Compressions.declared(all) : Optional.empty();
+        // A task that reads a later slice cannot see the first bytes, so a file that only they tell stays whole.
+        boolean whole = named.isEmpty()
+                && compression.isEmpty()
+                && format.decompresses()
+                && (blocks.size() > 1 || file.length() > most)
+                && compressed(storage, blocks);
+        if (blocks.isEmpty()) {
+            packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
+        } else if (format.splittable() && named.isEmpty() && !whole) {
+            blocks.forEach(block -> cut(block, compression, most, 1, packer));
+        } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
+            // Compressed bytes take longer to process, so the pieces are smaller.
+            blocks.forEach(block -> cut(block, compression, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
+        } else {
+            packer.add(all, named.isPresent() || whole ? GROWTH * file.length() : file.length());
+        }
+    }
+
+    /** Files of one slice are recognised by the task that reads them. */
+    private static boolean compressed(Storage storage, List<FileSlice> blocks) throws IOException {
+        FileSlice first = blocks.get(0);
+        try (InputFile file = storage.open(first)) {
+            return Compressions.ofHead(first.uri(), file).isPresent();
+        }
+    }
+
+    /** A file with less than a task's share stays whole, so that many small files need not be opened here. */
+    private boolean cuttable(Storage storage, FileSlice first, Decompression compression) throws IOException {
+        if (first.fileLength() <= splitBytes / GROWTH) {
+            return false;
+        }
+        try (InputFile file = storage.open(first)) {
+            return compression.splittable(file);
+        }
+    }
+
+    /** Cuts a block into slices of at most so many bytes, each of which counts {@code growth} times. */
+    private static void cut(FileSlice block, Optional<String> compression, long most, int growth, Packer packer) {
+        long end = block.start() + block.length();
+        for (long start = block.start(); start < end; start += Math.min(most, end - start)) {
+            long length = Math.min(most, end - start);
+            packer.add(
+                    new FileSlice(
+                            block.uri(),
+                            block.identity(),
+                            start,
+                            length,
+                            block.fileLength(),
+                            block.hosts(),
+                            compression),
+                    growth * length);
+        }
+    }
+
+    /**
+     * Packs small slices together that share a host. Several splits are open at a time, since neighbours in a listing
+     * are seldom on the same host. Splits are in the order of their first slices, so the same listing gives the same
+     * splits.
+     */
+    private final class Packer {
+        private final int input;
+        private final List<Pack> all = new ArrayList<>();
+        private final List<Pack> open = new ArrayList<>();
+
+        Packer(int input) {
+            this.input = input;
+        }
+
+        void add(FileSlice slice) {
+            add(slice, slice.length());
+        }
+
+        /** @param bytes the size that counts for the split */
+        void add(FileSlice slice, long bytes) {
+            Pack near =
+                    open.stream().filter(pack -> pack.near(slice)).findFirst().orElse(null);
+            if (near != null && near.full(bytes)) {
+                open.remove(near);
+                near = null;
+            }
+            if (near == null) {
+                near = new Pack();
+                all.add(near);
+                requireTaskLimit(all.size());
+                open.add(near);
+            }
+            near.add(slice, bytes);
+        }
+
+        /** Without any file there is one empty split, so that the job still writes an output. */
+        List<InputSplit> finish() {
+            return all.isEmpty()
+                    ? List.of(new InputSplit(input, List.of()))
+                    : all.stream()
+                            .map(pack -> new InputSplit(input, pack.slices))
+                            .toList();
+        }
+    }
+
+    /** Slices that become one split. */
+    private final class Pack {
+        private final List<FileSlice> slices = new ArrayList<>();
+        /** The hosts that have all of the slices; empty if any host will do. */
+        private List<String> hosts = List.of();
+
+        private long bytes;
+
+        boolean near(FileSlice slice) {
+            return hosts.isEmpty()
+                    || slice.hosts().isEmpty()
+                    || slice.hosts().stream().anyMatch(hosts::contains);
+        }
+
+        boolean full(long more) {
+            return bytes + more > splitBytes || slices.size() >= MAX_SLICES;
+        }
+
+        void add(FileSlice slice, long counted) {
+            slices.add(slice);
+            bytes += counted;
+            if (hosts.isEmpty()) {
+                hosts = slice.hosts();
+            } else if (!slice.hosts().isEmpty()) {
+                hosts = hosts.stream().filter(slice.hosts()::contains).toList();
+            }
+        }
+    }
+}

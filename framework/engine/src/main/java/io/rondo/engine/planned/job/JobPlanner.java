@@ -1,0 +1,506 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Output;
+import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.codec.NoCodecException;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.io.PathConnector;
+import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.stage.ObjectStep;
+import io.rondo.engine.planned.stage.ObjectSteps;
+import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.usage.CopiedConstants;
+import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.engine.recorded.reject.RejectLines;
+import io.rondo.plan.compress.Compressions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
+ * which keys each gets. Checks inputs and outputs, and writes nothing.
+ */
+public final class JobPlanner {
+    private final Function<String, Storage> storages;
+    private final PathResolution paths;
+    private final RangeSampler sampler;
+    private final boolean checksOutputs;
+    private final boolean readsAll;
+
+    /** @param storages finds the storage of a URI */
+    public JobPlanner(Function<String, Storage> storages, PathResolution paths, RangeSampler sampler) {
+        this(storages, paths, sampler, true, false);
+    }
+
+    /**
+     * For the local runner, which has no positions.
+     *
+     * @param checksOutputs false if results stay in memory, so that an output may exist or be an input
+     */
+    public JobPlanner(
+            Function<String, Storage> storages, PathResolution paths, RangeSampler sampler, boolean checksOutputs) {
+        this(storages, paths, sampler, checksOutputs, true);
+    }
+
+    private JobPlanner(
+            Function<String, Storage> storages,
+            PathResolution paths,
+            RangeSampler sampler,
+            boolean checksOutputs,
+            boolean readsAll) {
+        this.sampler = sampler;
+        this.readsAll = readsAll;
+        this.storages = storages;
+        this.paths = paths;
+        this.checksOutputs = checksOutputs;
+    }
+
+    /**
+     * A job that can run.
+     *
+     * @param splits one for each map task, in the order of the stages
+     * @param outputs those of the plan in their order, and then the positions
+     * @param settings those that tasks see
+     */
+    public record PlannedJob(
+            StageGraph graph,
+            List<InputSplit> splits,
+            List<PlannedOutput> outputs,
+            Map<String, String> settings,
+            List<PositionPiece> positions,
+            List<ReplacedInput> replacedInputs) {
+        public JobPlan plan() {
+            return graph.plan();
+        }
+
+        /** Tests whether the file with a URI lies in one of the outputs. For one thread. */
+        public Predicate<String> inOutputs() {
+            Function<String, Optional<PlannedOutput>> around = OutputLocations.around(outputs);
+            return file -> around.apply(file).isPresent();
+        }
+
+        /** The tasks of all stages that do not read an input. */
+        public long reducers() {
+            return graph.stages().stream().mapToLong(Stage::tasks).sum() - splits.size();
+        }
+    }
+
+    /**
+     * Plans a job. Throws USER errors that say what to correct, or {@link NothingNew}.
+     *
+     * @param writable throws if the user may not write an output
+     */
+    public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable) {
+        return plan(request, writable, PlanningListener.NONE);
+    }
+
+    /** Plans a job as above, and tells the listener. */
+    public PlannedJob plan(JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener) {
+        boolean fails =
+                Settings.ofJob(SettingKey.FAIL_ON_WARNING, request.settings()).flag(SettingKey.FAIL_ON_WARNING);
+        try (Warnings.Watch warnings = Warnings.watch(fails)) {
+            return plan(request, writable, listener, () -> warnings.check(List.of()));
+        }
+    }
+
+    private PlannedJob plan(
+            JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener, Runnable checkWarnings) {
+        checkCompression(request.settings());
+        JobPlan plan = define(request);
+        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        Increments increments = increments(plan, request);
+        boolean recovered = defined(plan, increments.uris(), listener);
+        List<String> inputs =
+                plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
+        List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
+        increments.find(splitter, true); // only now, since a recovery may have moved a position
+        increments.requireNews(() -> {
+            checkWarnings.run();
+            listener.nothingNew();
+        });
+        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
+        increments.outputs().forEach(writable.andThen(outputs::add));
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
+        OutputLocations.requireNoInputReplaced(
+                outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
+        OutputLocations.requireOtherThanInputs(
+                outputs.stream()
+                        .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
+                        .toList(),
+                inputs);
+        PlannedJob job = planned(plan, splits, outputs, increments.next(), replaced, request);
+        checkWarnings.run();
+        listener.planned(job);
+        return job;
+    }
+
+    private List<String> uris(InputPlan<?, ?> input) {
+        return input.paths().stream()
+                .flatMap(path -> GlobPattern.parts(path).stream())
+                .flatMap(path -> GlobPattern.alternatives(path).stream())
+                .map(paths::uri)
+                .toList();
+    }
+
+    private List<ReplacedInput> replacedInputs(JobPlan plan, SaveMode given, List<String> inputs) {
+        return plan.outputs().stream()
+                .flatMap(output -> output.files().stream())
+                .filter(files -> checksOutputs && replaces(modeOf(files, given)))
+                .map(files -> paths.uri(files.path()))
+                .filter(uri -> OutputLocations.holdsAny(uri, inputs))
+                .map(this::replacedInput)
+                .toList();
+    }
+
+    private ReplacedInput replacedInput(String uri) {
+        try {
+            return ReplacedInput.asItIs(storages.apply(uri), uri);
+        } catch (IOException e) {
+            throw unusable(uri, e);
+        }
+    }
+
+    private boolean hasSuccess(PlannedOutput output) {
+        try {
+            return storages.apply(output.place())
+                    .stat(output.place() + "/" + BucketLayout.SUCCESS)
+                    .isPresent();
+        } catch (IOException e) {
+            throw unusable(output.place(), e);
+        }
+    }
+
+    private static RondoException unusable(String output, IOException e) {
+        return new RondoException(
+                ErrorKind.USER, "output-unusable", "The output " + output + " cannot be used: " + e, e);
+    }
+
+    /** The stages that {@link #plan} would make. It does not look at the outputs. */
+    public StageGraph stages(JobRequest request) {
+        return explain(request).graph();
+    }
+
+    /** @param news of each incremental input */
+    public record Explained(StageGraph graph, List<News> news) {}
+
+    /** The same with what is new. It recovers no run. */
+    public Explained explain(JobRequest request) {
+        JobPlan plan = define(request);
+        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        Increments increments = increments(plan, request);
+        increments.find(splitter, false);
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
+        return new Explained(
+                planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), increments.news());
+    }
+
+    /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
+    private Increments increments(JobPlan plan, JobRequest request) {
+        String option = request.settings().getOrDefault(SettingKey.INCREMENTAL.key(), "");
+        Map<Integer, String> positions = readsAll ? Map.of() : IncrementalInputs.of(plan, option);
+        return new Increments(plan, positions, request.settings(), storages, paths);
+    }
+
+    private PlannedJob planned(
+            JobPlan plan,
+            List<InputSplit> splits,
+            List<PlannedOutput> outputs,
+            List<PositionPiece> positions,
+            List<ReplacedInput> replaced,
+            JobRequest request) {
+        checkFiles(request.files());
+        List<List<InputSplit>> byInput = new ArrayList<>();
+        plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
+        splits.forEach(split -> byInput.get(split.input()).add(split));
+        List<List<InputSplit>> ofTasks = byInput;
+        PlanEffects effects = new PlanEffects(plan);
+        CopiedConstants.refuse(plan, effects);
+        List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
+        JobSizes sizes = sizes(plan, byInput, objectSteps, request);
+        if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
+            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
+            ofTasks = fewer.splits(byInput);
+            sizes = fewer.partitions(sizes(plan, ofTasks, objectSteps, request));
+        }
+        StageGraph graph = cut(plan, effects, ofTasks, sizes, request);
+        PlannedJob job = new PlannedJob(
+                graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions, replaced);
+        checkSize(job);
+        return job;
+    }
+
+    private JobSizes sizes(
+            JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
+        long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
+        long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
+        if (foldBuffer == 0 && paths.local()) {
+            foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
+        }
+        return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, objectSteps);
+    }
+
+    private StageGraph cut(
+            JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
+            return StageGraph.of(
+                    plan,
+                    sampler.withRanges(plan, sizes, new RangeSampler.Sources(request, storages, splits), effects));
+        } catch (NoCodecException e) {
+            throw new IllegalPlan(e.getMessage(), e);
+        }
+    }
+
+    private static long bytes(SettingKey key, JobRequest request) {
+        return Settings.ofJob(key, request.settings()).bytes(key);
+    }
+
+    /** The splits of all inputs in the order of the map tasks. */
+    public static List<InputSplit> inOrder(StageGraph graph, List<List<InputSplit>> splits) {
+        return graph.inputs().stream()
+                .flatMap(input -> splits.get(input).stream())
+                .toList();
+    }
+
+    private static void checkSize(PlannedJob job) {
+        int stages = job.graph().stages().size();
+        if (stages > JobLimits.MAX_STAGES) {
+            throw RondoException.user(
+                    "too-many-stages",
+                    "A job has at most " + JobLimits.MAX_STAGES + " stages, not " + stages
+                            + ". Write a loop as a Workflow, with a job for each round.");
+        }
+        long reducers = job.reducers();
+        if (reducers > JobLimits.MAX_TASKS) {
+            throw RondoException.user(
+                    "too-many-tasks",
+                    "A job has at most " + JobLimits.MAX_TASKS + " reducers, not " + reducers
+                            + ": see .reducers(n) in the program, or rondo.reducers.");
+        }
+    }
+
+    /** The program's own settings take precedence over those of the submitter. */
+    private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
+        Map<String, String> settings = new TreeMap<>(given);
+        if (!plan.speculation() || !connectors(plan).allMatch(PathConnector::allowsSpeculation)) {
+            settings.put(SettingKey.SPECULATION.key(), "false");
+        }
+        return settings;
+    }
+
+    private static Stream<PathConnector> connectors(JobPlan plan) {
+        return Stream.<Object>concat(
+                        plan.inputs().stream().map(InputPlan::origin),
+                        plan.outputs().stream().map(OutputPlan::destination))
+                .filter(PathConnector.class::isInstance)
+                .map(PathConnector.class::cast);
+    }
+
+    /** Tasks open side files by their names, so these must differ. */
+    private static void checkFiles(List<Path> files) {
+        Set<Path> names = new HashSet<>();
+        for (Path file : files) {
+            requireReadable("files", file);
+            if (!names.add(file.getFileName())) {
+                throw RondoException.user(
+                        "file-twice", "--files names two files called " + file.getFileName() + ". Rename one.");
+            }
+        }
+    }
+
+    /**
+     * Throws USER {@code file-missing} if a file cannot be read.
+     *
+     * @param option the one of {@code bin/submit} that names the file
+     */
+    public static void requireReadable(String option, Path file) {
+        if (!Files.isReadable(file)) {
+            throw RondoException.user("file-missing", "--" + option + " names " + file + ", which cannot be read.");
+        }
+    }
+
+    /**
+     * Throws USER {@code plan-not-deterministic} if a task's plan differs from the client's.
+     *
+     * @param fingerprint of the client's plan
+     * @param plan the task's
+     */
+    public static void requireSame(String fingerprint, JobPlan plan) {
+        if (!plan.fingerprint().equals(fingerprint)) {
+            throw RondoException.user(
+                    "plan-not-deterministic",
+                    "The program made a different plan here than on the client. define() must depend on its arguments"
+                            + " alone: not on files, the time, the environment or random numbers.");
+        }
+    }
+
+    private static void checkCompression(Map<String, String> settings) {
+        String key = SettingKey.OUTPUT_COMPRESSION.key();
+        try {
+            Compressions.named(settings.getOrDefault(key, "none"));
+        } catch (IllegalArgumentException e) {
+            throw RondoException.user("setting-invalid", "The setting " + key + ": " + e.getMessage());
+        }
+    }
+
+    /** Everything that the program throws is reported as a USER error. */
+    private static JobPlan define(JobRequest request) {
+        Program program = request.program().program();
+        try {
+            // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
+            if (request.mode() == SaveMode.ERROR_IF_EXISTS) {
+                JobPlan plan = Plans.defineWithLines(program, request.arguments(), request.settings());
+                if (plan.outputs().stream()
+                        .flatMap(output -> output.files().stream())
+                        .noneMatch(JobPlanner::replacesFiles)) {
+                    return plan;
+                }
+            }
+            return Plans.defineWithAllArguments(program, request.arguments(), request.settings());
+        } catch (IllegalPlan | RondoException e) {
+            throw e;
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            throw failed(program, e, MissingClass.advice(e).orElseGet(e::toString));
+        }
+    }
+
+    private static boolean replacesFiles(Output<?, ?> files) {
+        return files.mode().filter(JobPlanner::replaces).isPresent();
+    }
+
+    private static boolean replaces(SaveMode mode) {
+        return mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS;
+    }
+
+    private static RondoException failed(Program program, Throwable e, String why) {
+        StackTraceElement[] trace = e.getStackTrace();
+        String own = program.getClass().getName();
+        String where = Arrays.stream(trace)
+                .filter(frame -> frame.getClassName().startsWith(own))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+        return new RondoException(
+                ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
+    }
+
+    /** Checks where the outputs are, and returns what the listener says of them. */
+    private boolean defined(JobPlan plan, List<String> positions, PlanningListener listener) {
+        List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::uri), positions.stream())
+                .toList();
+        OutputLocations.requireSeparate(directories);
+        connectors(plan)
+                .map(PathConnector::path)
+                .filter(path -> !path.isEmpty())
+                .forEach(paths::uri);
+        if (checksOutputs) {
+            directories.forEach(this::requireOutputStorage);
+        }
+        if (!positions.isEmpty()) {
+            listener.incremental(positions);
+        }
+        return listener.defined(plan, directories);
+    }
+
+    private List<PlannedOutput> outputs(
+            JobPlan plan, SaveMode given, Consumer<PlannedOutput> writable, boolean mayExist) {
+        List<PlannedOutput> targets = new ArrayList<>();
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            PlannedOutput target = output.files()
+                    .map(files -> directory(output, files.path(), modeOf(files, given), mayExist))
+                    .orElseGet(() -> PlannedOutput.sink(
+                            output.name(), output.destination().name()));
+            writable.accept(target);
+            targets.add(target);
+        }
+        if (checksOutputs) {
+            checkSinks(plan);
+        }
+        return targets;
+    }
+
+    private void checkSinks(JobPlan plan) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (files) {
+            Participant.check(plan);
+        } catch (ConnectorFailure e) {
+            throw new RondoException(ErrorKind.USER, "output-unusable", "Cannot write " + e.getMessage(), e);
+        } catch (LinkageError e) {
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "output-unusable",
+                    "Cannot write to a sink: " + MissingClass.advice(e).orElseGet(e::toString),
+                    e);
+        }
+    }
+
+    private void requireOutputStorage(String uri) {
+        Storage storage = storages.apply(uri);
+        if (storage.readOnly()) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + uri + " cannot be made to appear whole, so " + storage.scheme()
+                            + ": is only read. Write to a local directory, rondo:, hdfs: or s3:, and copy the result.");
+        }
+    }
+
+    /** Rejects have no partitions, and those of the partitions that are kept must stay too. */
+    private static SaveMode modeOf(Output<?, ?> files, SaveMode given) {
+        boolean keepsRejects = given == SaveMode.OVERWRITE_PARTITIONS && files.format() instanceof RejectLines;
+        return files.mode().orElse(keepsRejects ? SaveMode.APPEND : given);
+    }
+
+    private PlannedOutput directory(OutputPlan<?, ?> output, String path, SaveMode mode, boolean recovered) {
+        PlannedOutput planned = PlannedOutput.directory(output.name(), paths.uri(path), mode);
+        Storage storage = storages.apply(planned.place());
+        try {
+            if (checksOutputs && planned.adds()) {
+                new EarlierOutput(storage, planned, output).requireAlike();
+            } else if (checksOutputs
+                    && !recovered
+                    && !planned.mayExist()
+                    && BucketLayout.isTaken(storage, planned.place())) {
+                throw RondoException.user(
+                        "output-exists",
+                        "The output " + path + " exists already and nothing in it was touched. Choose"
+                                + " another, remove it, or give --overwrite.");
+            }
+        } catch (IOException e) {
+            throw unusable(path, e);
+        }
+        return planned;
+    }
+}

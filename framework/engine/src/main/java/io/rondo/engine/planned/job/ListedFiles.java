@@ -1,0 +1,61 @@
+package io.rondo.engine.planned.job;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the files in a {@code _SUCCESS} of Rondo's, which is JSON with a line for each. */
+public final class ListedFiles {
+    private static final Pattern START =
+            Pattern.compile("\\{\n  \"job\": [^\n]*\n  \"submission\": [^\n]*\n  \"files\": \\[");
+    private static final Pattern FILE = Pattern.compile(
+            "\n    \\{\"name\": \"([^\n]*)\", \"length\": ([0-9]{1,18})(?:, \"crc32c\": \"([0-9a-f]{8})\")?}");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-f]{4})|([\"\\\\]))");
+
+    private ListedFiles() {}
+
+    /** The length of each file, by its path within the output. Empty if another program has written the content. */
+    static Optional<Map<String, Long>> in(byte[] success) {
+        return parse(success, file -> Long.parseLong(file.group(2)));
+    }
+
+    /** A file that another program has written has no checksum. */
+    public record Listed(long length, OptionalInt crc) {}
+
+    /** The same with the checksums. */
+    public static Optional<Map<String, Listed>> withChecksums(byte[] success) {
+        return parse(
+                success,
+                file -> new Listed(
+                        Long.parseLong(file.group(2)),
+                        file.group(3) == null
+                                ? OptionalInt.empty()
+                                : OptionalInt.of(HexFormat.fromHexDigits(file.group(3)))));
+    }
+
+    private static <T> Optional<Map<String, T>> parse(byte[] success, Function<Matcher, T> value) {
+        String text = new String(success, StandardCharsets.UTF_8);
+        if (!START.matcher(text).lookingAt()) {
+            return Optional.empty();
+        }
+        Map<String, T> files = new HashMap<>();
+        for (Matcher file = FILE.matcher(text); file.find(); ) {
+            files.put(unescaped(file.group(1)), value.apply(file));
+        }
+        return Optional.of(files);
+    }
+
+    private static String unescaped(String name) {
+        return ESCAPE.matcher(name)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) == null
+                                ? escape.group(2)
+                                : String.valueOf((char) HexFormat.fromHexDigits(escape.group(1)))));
+    }
+}

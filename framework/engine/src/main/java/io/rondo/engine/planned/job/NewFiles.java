@@ -1,0 +1,181 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.Quantities;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.position.ConsumedFiles;
+import io.rondo.engine.planned.position.ConsumedFiles.Version;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The files of an input that no committed run has read. Only names tell that, so neither their order nor their times
+ * matter.
+ *
+ * @param next what has been read once they have
+ * @param old how many of the listed files are left out since they were read before
+ * @param waiting how many are left out since they may still be growing
+ */
+record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
+    private static final int MAX_NAMED = 3;
+
+    /** What a run does with a file that has changed since it was read. */
+    enum Changed {
+        FAIL,
+        SKIP,
+        READ
+    }
+
+    static NewFiles among(List<Found> listed, ConsumedFiles consumed, Changed policy, Uploads uploads) {
+        List<Found> files = new ArrayList<>();
+        List<String> changes = new ArrayList<>();
+        ConsumedFiles next = new ConsumedFiles();
+        List<String> overdue = new ArrayList<>();
+        int old = 0;
+        int waiting = 0;
+        for (Found found : listed) {
+            String uri = found.file().uri();
+            Optional<Version> before = consumed.find(uri);
+            if (before.isEmpty() && found.file().length() == 0) {
+                continue; // its writer may only have created it so far
+            }
+            Version now = version(found);
+            boolean changed = before.isPresent() && !now.isSame(before.get());
+            boolean waits = before.isEmpty()
+                    ? uploads.hasTemporaryName(found.file()) || uploads.isTooYoung(found.file())
+                    : changed && policy == Changed.READ && uploads.isTooYoung(found.file());
+            if (waits) {
+                waiting++;
+                before.ifPresent(read -> next.add(uri, read));
+                if (uploads.isOverdue(found.file())) {
+                    overdue.add(PositionDirectory.readable(uri));
+                }
+                continue;
+            }
+            next.add(uri, now);
+            if (changed) {
+                changes.add(change(uri, before.get(), now));
+            }
+            if (before.isEmpty() || (changed && policy == Changed.READ)) {
+                files.add(found);
+            } else {
+                old++;
+            }
+        }
+        if (!changes.isEmpty()) {
+            report(changes, policy);
+        }
+        if (!overdue.isEmpty()) {
+            Warnings.give("Not read, as if still being uploaded, but over a day old or a day ahead of the clock: "
+                    + some(overdue) + " If such a file is whole, give it its final name or its right time.");
+        }
+        warnOfRepeats(files, next, consumed);
+        next.keepUnseen(consumed);
+        return new NewFiles(files, next, old, waiting);
+    }
+
+    /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */
+    private static void warnOfRepeats(List<Found> files, ConsumedFiles next, ConsumedFiles consumed) {
+        Map<Version, List<String>> alike = new HashMap<>();
+        for (Found found : files) {
+            String uri = found.file().uri();
+            if (consumed.find(uri).isEmpty()) {
+                alike.computeIfAbsent(next.find(uri).orElseThrow(), version -> new ArrayList<>(1))
+                        .add(uri);
+            }
+        }
+        Map<String, String> originals = new TreeMap<>();
+        alike.values().stream().filter(uris -> uris.size() > 1).forEach(uris -> findLinks(uris, originals));
+        if (!alike.isEmpty()) {
+            consumed.forEach((uri, version) -> {
+                List<String> repeats = alike.remove(version);
+                if (repeats != null) {
+                    repeats.forEach(repeat -> originals.put(repeat, uri));
+                }
+            });
+        }
+        if (!originals.isEmpty()) {
+            List<String> pairs = originals.entrySet().stream()
+                    .map(pair -> PositionDirectory.readable(pair.getKey()) + " (as "
+                            + PositionDirectory.readable(pair.getValue()) + ")")
+                    .toList();
+            Warnings.give("Read as new, but with the length and the time or checksum of a file that is read already: "
+                    + some(pairs) + " Rows of a moved, linked or copied file count twice; keep it outside the input.");
+        }
+    }
+
+    /** Files that arrive together may agree in length and time by chance, so among them only links count. */
+    private static void findLinks(List<String> uris, Map<String, String> originals) {
+        Map<Path, String> targets = new HashMap<>();
+        for (String uri : uris) {
+            try {
+                String first = uri.startsWith("file:")
+                        ? targets.putIfAbsent(LocalStorage.path(uri).toRealPath(), uri)
+                        : null;
+                if (first != null) {
+                    originals.put(uri, first);
+                }
+            } catch (IOException e) {
+                throw unreadable(uri, e);
+            }
+        }
+    }
+
+    /** The first few, as the end of a sentence. */
+    private static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? " and others." : ".");
+    }
+
+    private static Version version(Found found) {
+        try {
+            return new Version(found.file().length(), found.storage().stamp(found.file()));
+        } catch (IOException e) {
+            throw unreadable(found.file().uri(), e);
+        }
+    }
+
+    private static RondoException unreadable(String uri, IOException e) {
+        return new RondoException(ErrorKind.USER, "input-unreadable", "The input " + uri + " cannot be read: " + e, e);
+    }
+
+    private static String change(String uri, Version before, Version now) {
+        return PositionDirectory.readable(uri)
+                + (before.length() == now.length()
+                        ? " (same length, but written or touched again)"
+                        : " (" + Quantities.count(before.length(), "byte") + " then, " + now.length() + " now)");
+    }
+
+    private static void report(List<String> changes, Changed policy) {
+        String which = Quantities.count(changes.size(), "file") + " that an earlier run has read "
+                + (changes.size() == 1 ? "has" : "have") + " changed: "
+                + some(changes);
+        if (policy == Changed.FAIL) {
+            throw RondoException.user(
+                    "input-changed",
+                    which + " Nothing was read. To go on, give --changed-files skip, which ignores the changes, or"
+                            + " --changed-files read, which reads all rows of such files again.");
+        }
+        Warnings.give(which + (policy == Changed.SKIP ? " Skipped." : " Read again."));
+    }
+
+    /** As a clause. */
+    String summary() {
+        long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
+        return Quantities.count(files.size(), "new file") + " with " + Quantities.bytes(bytes) + ", beside "
+                + Quantities.count(old, "file") + " read before" + (waiting == 0 ? "" : " and " + waiting(waiting));
+    }
+
+    static String waiting(int files) {
+        return Quantities.count(files, "file") + " that may still be growing";
+    }
+}

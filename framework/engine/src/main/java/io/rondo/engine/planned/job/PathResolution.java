@@ -1,0 +1,130 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.Address;
+import io.rondo.base.text.ShellWords;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns a path of a plan into a URI. A path without a scheme is a file of the client's machine. That is allowed if the
+ * job runs in this process, and refused on a cluster, whose workers cannot read it.
+ *
+ * @param local whether the job runs in this process
+ * @param masters of the cluster: the address in {@code rondo://host:port/path} must be one of them
+ */
+public record PathResolution(boolean local, List<Address> masters) {
+    /** All schemes here need a slash after the colon, so a file name such as {@code log:12.txt} is not a URI. */
+    private static final Pattern URI =
+            Pattern.compile("(rondo|file|hdfs):.*|[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
+
+    private static final Pattern WITH_HOST = Pattern.compile("(rondo|file)://([^/]*)(/.*)?", Pattern.DOTALL);
+
+    public PathResolution {
+        masters = List.copyOf(masters);
+    }
+
+    /** For a cluster whose address no path contains. */
+    public PathResolution(boolean local) {
+        this(local, List.of());
+    }
+
+    public String uri(String path) {
+        if (path.isEmpty()) {
+            throw RondoException.user("path-empty", "A path is empty. Check the job's arguments.");
+        }
+        if (URI.matcher(path).matches()) {
+            int colon = path.indexOf(':');
+            return stripSlash(withoutHost(path.substring(0, colon).toLowerCase(Locale.ROOT) + path.substring(colon)));
+        }
+        if (!local) {
+            String stored = ShellWords.quoted("rondo:/" + name(path));
+            throw RondoException.user(
+                    "path-local",
+                    "The path " + path
+                            + " is a file of this machine, which the cluster's workers do not see. Put an input"
+                            + " into the store with: bin/fs -put " + ShellWords.path(path) + " " + stored
+                            + " and use " + stored
+                            + ", or write file:/… for a directory that every worker sees.");
+        }
+        return stripSlash(Path.of(path).toAbsolutePath().normalize().toUri().toString());
+    }
+
+    /** Removes the host. It must be this host for files and this cluster for the store. */
+    private String withoutHost(String uri) {
+        Matcher parts = WITH_HOST.matcher(uri);
+        if (!parts.matches()) {
+            return uri;
+        }
+        String host = parts.group(2);
+        String rest = parts.group(3) == null ? "/" : parts.group(3);
+        if (parts.group(1).equals("file")) {
+            if (!host.isEmpty() && !host.equalsIgnoreCase("localhost")) {
+                throw RondoException.user(
+                        "other-host",
+                        "The path " + uri + " names a file of the machine " + host
+                                + ". Tasks on other machines cannot read it: write file:" + rest
+                                + " for a directory that every worker sees, or put it into the store with bin/fs -put.");
+            }
+            return "file://" + rest;
+        }
+        if (!host.isEmpty() && host.indexOf(':') < 0) {
+            throw RondoException.user(
+                    ErrorCode.BAD_PATH,
+                    "The path " + uri + " begins with the address of a cluster, which is host:port, and " + host
+                            + " is not one. A path in the store has one slash: rondo:/" + host
+                            + (rest.equals("/") ? "" : rest) + ".");
+        }
+        if (!host.isEmpty() && Arrays.stream(host.split(",")).noneMatch(this::isMaster)) {
+            throw RondoException.user(
+                    "other-cluster",
+                    "The path " + uri + " is on the cluster " + host + ", and the job runs "
+                            + (masters.isEmpty() ? "in this process" : "on " + masters)
+                            + ". Run it there with --cluster " + ShellWords.quoted(host)
+                            + ", or copy the data with bin/fs -cp.");
+        }
+        return "rondo:" + rest;
+    }
+
+    private boolean isMaster(String address) {
+        for (Address master : masters) {
+            if (address.equals(master.toString())) {
+                return true;
+            }
+            int colon = address.lastIndexOf(':');
+            if (colon > 0
+                    && address.substring(colon + 1).equals(Integer.toString(master.port()))
+                    && isSameHost(address.substring(0, colon), master.host())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        try {
+            return Arrays.asList(InetAddress.getAllByName(one)).contains(InetAddress.getByName(other));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static String name(String path) {
+        Path name = Path.of(path).getFileName();
+        return name == null ? "" : name.toString();
+    }
+
+    /** Path.toUri ends with a slash only if the directory exists, so the slash is removed. */
+    private static String stripSlash(String uri) {
+        return uri.endsWith("/") && !uri.endsWith(":/") && !uri.endsWith("//")
+                ? uri.substring(0, uri.length() - 1)
+                : uri;
+    }
+}

@@ -1,0 +1,17 @@
+package io.rondo.engine.planned.position;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Shows the text of a source's position to people. That of a table goes on with kilobytes of hashes. */
+public final class SourceTexts {
+    private static final Pattern OF_TABLE = Pattern.compile("(?s)up to \\w+:(.*); passed=\\d+; seen=");
+
+    private SourceTexts() {}
+
+    /** The value that a table has been read up to, or the whole text of another source. */
+    public static String brief(String text) {
+        Matcher table = OF_TABLE.matcher(text);
+        return table.lookingAt() ? table.group(1) : text;
+    }
+}

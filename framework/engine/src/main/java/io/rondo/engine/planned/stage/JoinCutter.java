@@ -1,0 +1,162 @@
+package io.rondo.engine.planned.stage;
+
+import io.rondo.engine.planned.stage.Operation.BucketJoin.Filter;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Places one join. The left side is streamed, and is the one that is estimated to be larger. The first of these that is
+ * possible is taken:
+ *
+ * <ol>
+ *   <li>The left side is sorted by the key already: its stage merges the right side in.
+ *   <li>The right side is computed first and measured. A planning task chooses whether it goes to every task of the
+ *       left side, or both are merged. The graph has both ways, and the steps after the join run at the end of each.
+ *   <li>The right side is sorted already: its stage merges the left side in.
+ *   <li>Both sides are shuffled, and a new stage merges them.
+ * </ol>
+ *
+ * In a job that works on batches, sides that are shuffled for this join are not sorted unless a later step sees their order.
+ * They are joined by hash tables instead, and the keys of a side that was measured filter the other one. If the left side
+ * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
+ *
+ * <p>Only the side with less input is measured, because measuring the other would cost the shuffle that a broadcast
+ * avoids.
+ */
+final class JoinCutter {
+    /** Estimates are rough, so a left side is taken for the smaller only if the right one is so many times its size. */
+    private static final int CLEARLY_LARGER = 2;
+
+    private final GraphDraft graph;
+    private final JobSizes sizes;
+    private final Optional<Layouts> layouts;
+    private final Step step;
+    private final Set<StageDraft> lookups;
+    private final int partitions;
+
+    /** @param lookups the stages that make the tables which the join's function asks */
+    JoinCutter(GraphDraft graph, JobSizes sizes, Optional<Layouts> layouts, Step step, Set<StageDraft> lookups) {
+        this.lookups = lookups;
+        this.graph = graph;
+        this.sizes = sizes;
+        this.layouts = layouts;
+        this.step = step;
+        this.partitions = sizes.steps().get(step.id()).partitions();
+    }
+
+    PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
+        boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
+        if (swap) {
+            return choose(join.swapped(), right, left);
+        }
+        boolean leftFilters = sizes.mayFilter(estimate(0))
+                && estimate(1) / CLEARLY_LARGER > estimate(0)
+                && !(lookups.isEmpty() && canMergeInto(left, right, join.left()))
+                && isUnsorted(join)
+                && StageDraft.mayWait(right.stages(), left.stages());
+        return leftFilters ? filteredByLeft(join, left, right) : choose(join, left, right);
+    }
+
+    private long estimate(int side) {
+        return sizes.steps().get(step.inputs().get(side)).bytes();
+    }
+
+    private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        // A new stage can wait for any lookup.
+        boolean asksNone = lookups.isEmpty();
+        if (asksNone && canMergeInto(left, right, join.left())) {
+            return merge(join, left, right);
+        }
+        if (sizes.broadcastLimit() > 0
+                && !join.type().keepsRight()
+                && StageDraft.mayWait(left.stages(), right.stages())
+                && (asksNone || (layouts.isPresent() && StageDraft.mayWait(left.stages(), lookups)))) {
+            return adaptive(join, left, right);
+        }
+        if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
+            return merge(join.swapped(), right, left);
+        }
+        return isUnsorted(join)
+                ? byBuckets(join, graph.sendInChunks(step, right, partitions), left, Optional.empty())
+                : merge(join, shuffled(join, left), right);
+    }
+
+    private boolean isUnsorted(Action.Join join) {
+        return layouts.isPresent() && layouts.get().joinsUnsorted(step, join);
+    }
+
+    private PlacedOperator byBuckets(Action.Join join, Shuffle right, PlacedOperator left, Optional<Filter> filter) {
+        return byBuckets(join, right, graph.sendInChunks(step, left, partitions), filter);
+    }
+
+    private PlacedOperator byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
+        PlacedOperator received = graph.receive(step, left);
+        graph.read(received, right);
+        return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
+    }
+
+    private PlacedOperator filteredByLeft(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        Shuffle small = graph.sendInChunks(step, left, partitions);
+        Filter filter = new Filter(small, measure(small, left, right).operator());
+        return byBuckets(join, graph.sendInChunks(step, right, partitions), small, Optional.of(filter));
+    }
+
+    /** Adds the planning stage that measures a side which is sent already. The other side waits for both. */
+    private PlacedOperator measure(Shuffle sent, PlacedOperator side, PlacedOperator other) {
+        PlacedOperator planner =
+                graph.plan(step, graph.add(step, new Operation.Measure(sent), side), new Operation.ChooseJoin());
+        other.await(planner.stages());
+        other.await(side.stages());
+        return planner;
+    }
+
+    /**
+     * Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of
+     * the tasks that the join would get; otherwise a new shuffle is faster.
+     */
+    private boolean canMergeInto(PlacedOperator sorted, PlacedOperator other, ShuffleFormat format) {
+        Shuffle shuffle = sorted.sortedBy();
+        return shuffle != null
+                && shuffle.format().hashesLike(format)
+                && 2 * shuffle.partitions() > partitions
+                && StageDraft.mayWait(sorted.stages(), other.stages());
+    }
+
+    private PlacedOperator shuffled(Action.Join join, PlacedOperator left) {
+        return graph.receive(step, graph.send(step, left, join.left(), partitions));
+    }
+
+    private PlacedOperator merge(Action.Join join, PlacedOperator sorted, PlacedOperator right) {
+        Shuffle shuffle =
+                graph.send(step, right, join.right(), sorted.sortedBy().partitions());
+        graph.read(sorted, shuffle);
+        return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
+    }
+
+    /** Adds both a broadcast join and one that shuffles the left side, and the planning stage that chooses one of them. */
+    private PlacedOperator adaptive(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        // Both ways take the same shuffle of the right side.
+        Shuffle table = isUnsorted(join)
+                ? graph.sendInChunks(step, right, partitions)
+                : graph.send(step, right, join.right(), partitions);
+        PlacedOperator planner = measure(table, right, left);
+        PlacedOperator hashed = graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
+        PlacedOperator sent = when(planner, false, left);
+        Optional<Filter> filter =
+                join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.operator()));
+        PlacedOperator merged =
+                table.inChunks() ? byBuckets(join, table, sent, filter) : merge(join, shuffled(join, sent), right);
+        merged.await(planner.stages());
+        merged.stages().forEach(stage -> stage.planner = planner.operator());
+        return graph.add(step, new Operation.Union(), hashed, merged);
+    }
+
+    private PlacedOperator when(PlacedOperator planner, boolean broadcast, PlacedOperator records) {
+        return graph.add(step, new Operation.When(planner.operator(), broadcast), records);
+    }
+}

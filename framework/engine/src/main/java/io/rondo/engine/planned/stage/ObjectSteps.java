@@ -1,0 +1,126 @@
+package io.rondo.engine.planned.stage;
+
+import io.rondo.engine.planned.usage.Effects;
+import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.RunningCounts;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Finds the steps that would not mean in a batch what they mean in a stream. A batch differs in two ways: one step is
+ * called for many records before the next, and each gets a record that was built again from columns. Besides, each task
+ * has its own copy of what a lambda has captured. So there are three rules:
+ *
+ * <ol>
+ *   <li>Two steps reach something that can change, and one of them may change it. They, and all between them, take
+ *       objects.
+ *   <li>A step compares references. It takes objects, as do all back to the first whose function gave a key or value.
+ *   <li>A step counts its records. Its records go through one task, from the first step on that the rules above tie to it.
+ * </ol>
+ *
+ * The first two look only at steps with no shuffle or join between them, since no object passes one.
+ */
+public final class ObjectSteps {
+    private final JobPlan plan;
+    private final PlanEffects effects;
+    private final Map<Integer, ObjectStep> found = new TreeMap<>();
+
+    private ObjectSteps(JobPlan plan, PlanEffects effects) {
+        this.plan = plan;
+        this.effects = effects;
+    }
+
+    /** In the order of their ids. */
+    public static List<ObjectStep> of(JobPlan plan, PlanEffects effects) {
+        ObjectSteps steps = new ObjectSteps(plan, effects);
+        List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
+        needed.forEach(steps::examine);
+        // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
+        for (Step step : needed) {
+            if (mayCount(step) && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
+                steps.isolate(step, step.shown() + " depends on the records before");
+            }
+        }
+        return List.copyOf(steps.found.values());
+    }
+
+    private void examine(Step step) {
+        Effects own = effects.of(step);
+        if (own.shared().isPresent()) {
+            tie(
+                    step,
+                    earlier -> effects.of(earlier).shared().isPresent()
+                            && (own.changes() || effects.of(earlier).changes()),
+                    step.shown() + " may share " + own.shared().get() + " with an earlier step");
+        }
+        if (own.comparesReferences()) {
+            tie(
+                    step,
+                    ObjectSteps::givesObjects,
+                    step.shown() + " may compare references" + (own.isCertain() ? "" : " in code that cannot be seen"));
+        }
+    }
+
+    private static boolean givesObjects(Step step) {
+        return !step.functions().isEmpty()
+                && !(Layouts.formOf(step.action()) instanceof Form.Filter)
+                && !(step.action() instanceof Action.Gather gather
+                        && gather.reducer().isEmpty());
+    }
+
+    /** A mapper's state belongs to its task, as in Hadoop. */
+    private static boolean mayCount(Step step) {
+        Form form = Layouts.formOf(step.action());
+        return form instanceof Form.MapValue
+                || form instanceof Form.MapWithKey
+                || form instanceof Form.FlatMap
+                || form instanceof Form.Filter
+                || form instanceof Form.KeyBy;
+    }
+
+    /** Marks the ways to a step from those earlier ones of its task that pass the test. */
+    private void tie(Step last, Predicate<Step> first, String cause) {
+        BitSet tied = new BitSet();
+        for (int id : sameTask(last, step -> true).stream().toArray()) {
+            Step step = plan.steps().get(id);
+            if (handedOn(step).stream().anyMatch(tied::get) || (step.id() != last.id() && first.test(step))) {
+                tied.set(id);
+                found.putIfAbsent(id, new ObjectStep(id, false, cause));
+            }
+        }
+    }
+
+    private void isolate(Step last, String cause) {
+        found.putIfAbsent(last.id(), new ObjectStep(last.id(), false, cause));
+        for (int id :
+                sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
+            Step step = plan.steps().get(id);
+            if (mayCount(step) || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
+                found.put(id, new ObjectStep(id, true, cause));
+            }
+        }
+    }
+
+    /** A step, and those that hand their objects on to it through steps that pass the test. */
+    private BitSet sameTask(Step last, Predicate<Step> through) {
+        BitSet steps = new BitSet();
+        steps.set(last.id());
+        for (int id = last.id(); id >= 0; id = steps.previousSetBit(id - 1)) {
+            handedOn(plan.steps().get(id)).stream()
+                    .filter(input -> through.test(plan.steps().get(input)))
+                    .forEach(steps::set);
+        }
+        return steps;
+    }
+
+    private static List<Integer> handedOn(Step step) {
+        return step.action().movesRecords() ? List.of() : step.inputs();
+    }
+}

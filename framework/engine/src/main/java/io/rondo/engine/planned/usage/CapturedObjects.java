@@ -1,0 +1,125 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.api.Args;
+import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
+import io.rondo.engine.recorded.graph.TaskBinding;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Walks from functions to the objects that they hold. It notes those that can change, and the code of all. */
+final class CapturedObjects {
+    /** A table's further elements are taken to be of the classes of its first ones. */
+    private static final int MAX_ELEMENTS = 100;
+
+    private static final int MAX_OBJECTS = 10_000;
+    private static final int MAX_DEPTH = 64;
+
+    private final Effects effects;
+    private final ReachableCode code;
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private int depth;
+
+    CapturedObjects(Effects effects, ReachableCode code) {
+        this.effects = effects;
+        this.code = code;
+    }
+
+    void visitAll(Iterable<Object> functions) throws ReflectiveOperationException {
+        for (Object function : functions) {
+            if (function instanceof Class<?> type
+                    && (Mapper.class.isAssignableFrom(type) || Reducer.class.isAssignableFrom(type))) {
+                code.addObjectOf(type); // which the engine makes for this step alone
+            } else {
+                visit(function, true);
+            }
+        }
+    }
+
+    /** @param inEngine whether the engine holds the object, so that no function reaches it if it is a container */
+    private void visit(Object object, boolean inEngine) throws ReflectiveOperationException {
+        if (object == null || object instanceof TaskBinding || object instanceof Args) {
+            return;
+        }
+        Class<?> type = object.getClass();
+        if ((KnownClasses.isOfJdk(type) && KnownClasses.isConstant(type)) || !seen.add(object)) {
+            return;
+        } else if (seen.size() > MAX_OBJECTS || depth == MAX_DEPTH) {
+            effects.unseen("the many objects that it holds");
+            return;
+        }
+        depth++;
+        if (type.isArray() || KnownClasses.isOfJdk(type)) {
+            visitOfJdk(object, inEngine);
+        } else if (KnownClasses.isOfRondo(type)) {
+            visitFields(object, true);
+        } else if (type.isHidden()) {
+            code.addLambda(object);
+            visitFields(object, false);
+        } else {
+            code.addObjectOf(type);
+            visitFields(object, false);
+        }
+        depth--;
+    }
+
+    private void visitOfJdk(Object object, boolean inEngine) throws ReflectiveOperationException {
+        String name = object.getClass().getName();
+        if (object.getClass().isHidden()) {
+            effects.unseen("a function that the JDK has composed");
+        } else if (!inEngine && !name.startsWith("java.util.ImmutableCollections$") && !(object instanceof Optional)) {
+            effects.shares("a captured " + object.getClass().getSimpleName());
+        }
+        if (object instanceof IdentityHashMap || name.equals("java.util.Collections$SetFromMap")) {
+            effects.compare();
+        }
+        if (object instanceof Object[] array) {
+            visitSome(Arrays.asList(array), inEngine);
+        } else if (object instanceof Collection<?> elements) {
+            visitSome(elements, inEngine);
+        } else if (object instanceof Map<?, ?> map) {
+            visitSome(map.keySet(), inEngine);
+            visitSome(map.values(), inEngine);
+        } else if (object instanceof Optional<?> one) {
+            visit(one.orElse(null), inEngine);
+        }
+    }
+
+    private void visitSome(Collection<?> elements, boolean inEngine) throws ReflectiveOperationException {
+        int visited = 0;
+        for (Object element : elements) {
+            if (visited++ == MAX_ELEMENTS && !inEngine) {
+                break;
+            }
+            visit(element, inEngine);
+        }
+    }
+
+    private void visitFields(Object object, boolean ofEngine) throws ReflectiveOperationException {
+        Class<?> type = object.getClass();
+        for (; !KnownClasses.isOfJdk(type); type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers())) {
+                    continue;
+                }
+                if (!ofEngine && !Modifier.isFinal(field.getModifiers())) {
+                    effects.shares("the field " + ReachableCode.nameOf(field));
+                }
+                if (!field.getType().isPrimitive()) {
+                    field.setAccessible(true);
+                    visit(field.get(object), ofEngine);
+                }
+            }
+        }
+        if (!ofEngine && type != Object.class && type != Record.class && type != Enum.class) {
+            effects.shares("a captured " + type.getSimpleName());
+        }
+    }
+}

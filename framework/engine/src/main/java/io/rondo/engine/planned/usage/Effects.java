@@ -1,0 +1,93 @@
+package io.rondo.engine.planned.usage;
+
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the functions of a step may do besides computing their results. These are the ways in which a function could
+ * tell that the engine has rebuilt its argument, changed the order of the calls, or made a call twice. Code that cannot
+ * be seen is assumed to do all of it.
+ */
+public final class Effects {
+    private final Set<Constant> constantsCompared = new LinkedHashSet<>();
+    private final Set<Constant> constantsPassed = new LinkedHashSet<>();
+    private String shared;
+    private boolean changes;
+    private boolean compares;
+    private boolean seen = true;
+
+    Effects() {}
+
+    /** @param functions the user's objects, the engine's that hold such, or the class of a mapper or reducer */
+    public static Effects of(Iterable<Object> functions) {
+        Effects effects = new Effects();
+        ReachableCode code = new ReachableCode(effects);
+        try {
+            new CapturedObjects(effects, code).visitAll(functions);
+            code.follow();
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
+            effects.unseen("code that cannot be read");
+        }
+        return effects;
+    }
+
+    /** Names something outside the record that can change and that other steps may reach too, such as a static field. */
+    public Optional<String> shared() {
+        return Optional.ofNullable(shared);
+    }
+
+    /** Whether they may change anything, be it only an object of their own. */
+    public boolean changes() {
+        return changes;
+    }
+
+    /** Whether a call may leave a trace, so that it must not be made twice. */
+    public boolean leavesTrace() {
+        return shared != null && changes;
+    }
+
+    /** Whether they may tell two equal records, or two equal boxes, apart. */
+    public boolean comparesReferences() {
+        return compares;
+    }
+
+    /** Whether all their code was seen. */
+    public boolean isCertain() {
+        return seen;
+    }
+
+    /** The constants of the program's classes with which they compare something by {@code ==}. */
+    Set<Constant> constantsCompared() {
+        return Collections.unmodifiableSet(constantsCompared);
+    }
+
+    /** Those that they use otherwise, and may return. */
+    Set<Constant> constantsPassed() {
+        return Collections.unmodifiableSet(constantsPassed);
+    }
+
+    void shares(String what) {
+        shared = shared == null ? what : shared;
+    }
+
+    void change() {
+        changes = true;
+    }
+
+    void compare() {
+        compares = true;
+    }
+
+    void uses(Constant constant, boolean inComparison) {
+        (inComparison ? constantsCompared : constantsPassed).add(constant);
+    }
+
+    void unseen(String what) {
+        shares(what);
+        changes = true;
+        compares = true;
+        seen = false;
+    }
+}

@@ -1,0 +1,149 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.engine.data.bytecode.PlainRecords;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+
+/**
+ * What a function of the user does with a record that it is given.
+ *
+ * @param read the components that it may read; must not be changed
+ * @param returned whether its result may be that record
+ */
+record FunctionUse(BitSet read, boolean returned) {
+    /** The method by which the engine calls the functions of an interface. */
+    private record Entry(Class<?> function, String name, MethodType type) {}
+
+    private static final List<Entry> ENTRIES = List.of(
+            new Entry(Function1.class, "apply", MethodType.genericMethodType(1)),
+            new Entry(Function2.class, "apply", MethodType.genericMethodType(2)),
+            new Entry(
+                    Mapper.class, "map", MethodType.methodType(void.class, Object.class, Object.class, Emitter.class)));
+
+    /**
+     * By the function's class, the record's, and the parameter with the class of the receiver. The records are held
+     * weakly, so that a function of the engine keeps no job's classes alive.
+     */
+    private static final ClassValue<Map<Class<?>, Map<List<Object>, FunctionUse>>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Map<Class<?>, Map<List<Object>, FunctionUse>> computeValue(Class<?> function) {
+            return Collections.synchronizedMap(new WeakHashMap<>());
+        }
+    };
+
+    /** The use of which nothing is known. What is no record counts as one component. */
+    static FunctionUse whole(Class<?> type) {
+        BitSet all = new BitSet();
+        all.set(0, type.isRecord() ? type.getRecordComponents().length : 1);
+        return new FunctionUse(all, false);
+    }
+
+    /** @param function a Function1, Function2 or Mapper, or the exact class of one */
+    static FunctionUse of(Object function, int parameter, Class<?> record) {
+        if (!PlainRecords.isPlain(record)) {
+            return whole(record);
+        }
+        Class<?> type = function instanceof Class<?> given ? given : function.getClass();
+        SerializedLambda lambda = lambda(function);
+        Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
+        KNOWN.get(type).putIfAbsent(record, new ConcurrentHashMap<>());
+        Map<List<Object>, FunctionUse> known = KNOWN.get(type).get(record);
+        List<Object> key = List.of(parameter, receiver == null ? "" : receiver);
+        FunctionUse use = known.get(key);
+        if (use == null) {
+            use = trace(type, lambda, receiver, parameter, record);
+            known.put(key, use);
+        }
+        return use;
+    }
+
+    private static FunctionUse trace(
+            Class<?> type, SerializedLambda lambda, Class<?> receiver, int parameter, Class<?> record) {
+        RecordTracer tracer = new RecordTracer(record);
+        boolean called = false;
+        boolean returned = false;
+        try {
+            for (Entry entry : ENTRIES) { // a class may have several
+                if (!entry.function.isAssignableFrom(type) || parameter >= entry.type.parameterCount()) {
+                    continue;
+                }
+                called = true;
+                if (lambda == null) {
+                    Callee method = Callee.selected(type, entry.name, entry.type.toMethodDescriptorString());
+                    returned |= tracer.follow(method, 1 + parameter, type);
+                } else {
+                    // Without this method, a default one of the lambda's interface would see the record first.
+                    Class<?> caller = type.getDeclaredMethod(entry.name, entry.type.parameterArray())
+                            .getDeclaringClass();
+                    int created = lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial ? 1 : 0;
+                    int argument = created + lambda.getCapturedArgCount() + parameter;
+                    returned |= tracer.follow(caller, callOf(lambda), argument, receiver);
+                }
+            }
+        } catch (AnalyzerException | NoSuchMethodException | RuntimeException | LinkageError uncertain) {
+            return whole(record);
+        }
+        return called ? new FunctionUse(tracer.read(), returned) : whole(record);
+    }
+
+    /** Null if the function is no serializable lambda or method reference. */
+    static SerializedLambda lambda(Object function) {
+        if (!function.getClass().isHidden()) {
+            return null;
+        }
+        try {
+            Method replace = function.getClass().getDeclaredMethod("writeReplace");
+            return replace.trySetAccessible() && replace.invoke(function) instanceof SerializedLambda lambda
+                    ? lambda
+                    : null;
+        } catch (ReflectiveOperationException notSerializable) {
+            return null;
+        }
+    }
+
+    /** The class of the object whose method the lambda calls. Null if it has none, or one of another loader. */
+    private static Class<?> receiverOf(SerializedLambda lambda, Class<?> type) {
+        int kind = lambda.getImplMethodKind();
+        boolean bound = lambda.getCapturedArgCount() > 0
+                && kind != MethodHandleInfo.REF_invokeStatic
+                && kind != MethodHandleInfo.REF_newInvokeSpecial;
+        Object receiver = bound ? lambda.getCapturedArg(0) : null;
+        return receiver != null && receiver.getClass().getClassLoader() == type.getClassLoader()
+                ? receiver.getClass()
+                : null;
+    }
+
+    /** The instruction by which a lambda's class calls its body, or the method that it refers to. */
+    static MethodInsnNode callOf(SerializedLambda lambda) {
+        return new MethodInsnNode(
+                opcodeOf(lambda.getImplMethodKind()),
+                lambda.getImplClass(),
+                lambda.getImplMethodName(),
+                lambda.getImplMethodSignature());
+    }
+
+    /** The instruction that a method handle of this kind stands for. */
+    static int opcodeOf(int kind) {
+        return switch (kind) {
+            case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
+            case MethodHandleInfo.REF_invokeVirtual -> Opcodes.INVOKEVIRTUAL;
+            case MethodHandleInfo.REF_invokeInterface -> Opcodes.INVOKEINTERFACE;
+            default -> Opcodes.INVOKESPECIAL;
+        };
+    }
+}

@@ -1,0 +1,78 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.api.Plan;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.regex.Pattern;
+
+/** What is known without bytecode about the classes of the JDK and of Rondo. */
+final class KnownClasses {
+    private static final Pattern CONSTANT = Pattern.compile("java\\.(time\\.format\\.DateTimeFormatter|lang\\.Class"
+            + "|math\\.MathContext|net\\.URI|nio\\.charset\\.Charset|util\\.(Locale|Currency|regex\\.Pattern))");
+
+    /** Their methods run code that the call does not name. */
+    private static final Pattern REFLECTIVE = Pattern.compile("java/lang/(reflect|invoke)/.*");
+
+    /** Their methods touch only their receivers and arguments. Any other may reach a file, a socket or a thread. */
+    private static final Pattern CONFINED = Pattern.compile("\\[.*|java/(lang/(?!System$|Thread$|Runtime$|Process)\\w+"
+            + "|util/(?!logging|prefs|Timer).*|(time|math|text|nio/charset)/.*|nio/\\w+|security/MessageDigest"
+            + "|net/(URI|URLDecoder|URLEncoder)|io/(String|ByteArray)\\w+|.*Exception)");
+
+    /** These calls, as {@code owner.name}, change neither. */
+    private static final Pattern READING = Pattern.compile(".*\\.<init>|\\[.*|java/(time|math)/.*"
+            + "|java/lang/(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double|Number|Math|StrictMath|Enum"
+            + "|Object|Class)\\.(?!getChars).*|java/util/(Objects|Optional|UUID|regex/Pattern)\\..*"
+            + "|java/util/\\w*(Collection|List|Set|Map|Entry|Arrays)\\.(get\\w*|contains\\w*|size|isEmpty|indexOf"
+            + "|of|asList|binarySearch|(floor|ceiling|lower|higher)\\w*)");
+
+    private KnownClasses() {}
+
+    static boolean isOfJdk(Class<?> type) {
+        return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+    }
+
+    /** Of the API or the engine, whose objects hold the user's functions, and show no state to them. */
+    static boolean isOfRondo(Class<?> type) {
+        return type.getName().startsWith("io.rondo.")
+                && (type.getProtectionDomain() == Plan.class.getProtectionDomain()
+                        || type.getProtectionDomain() == KnownClasses.class.getProtectionDomain())
+                && (type.getName().startsWith("io.rondo.api.")
+                        || type.getName().startsWith("io.rondo.plan.")
+                        || type.getName().startsWith("io.rondo.engine."));
+    }
+
+    /** Whether no object of this declared type can change. An enum may, as a singleton with fields does. */
+    static boolean isConstant(Class<?> type) {
+        if (type.isEnum() && !isOfJdk(type)) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())
+                        && !(Modifier.isFinal(field.getModifiers()) && isValue(field.getType()))) {
+                    return false;
+                }
+            }
+        }
+        return isValue(type);
+    }
+
+    private static boolean isValue(Class<?> type) {
+        return !Copies.needed(DataType.of(type))
+                || CONSTANT.matcher(type.getName()).matches();
+    }
+
+    /** Notes what a method of the JDK may do. */
+    static void call(String owner, String name, Effects effects) {
+        if (REFLECTIVE.matcher(owner).matches()) {
+            effects.unseen("code that it calls by reflection");
+        } else if (name.equals("identityHashCode") || owner.equals("java/util/IdentityHashMap")) {
+            effects.compare();
+            effects.change();
+        } else if (!name.equals("arraycopy") && !CONFINED.matcher(owner).matches()) {
+            effects.shares("what " + owner.substring(owner.lastIndexOf('/') + 1) + " reaches");
+            effects.change();
+        } else if (!READING.matcher(owner + "." + name).matches()) {
+            effects.change();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.BitSet;
+
+/**
+ * The top-level components of its values that a plan needs after each step, by their positions in the record. An engine
+ * may leave the others 0 or null. All are needed of a record that is not {@linkplain PlainRecords plain}, and whenever
+ * there is doubt; a value that is no record counts as one component. Keys are always needed whole.
+ *
+ * <p>The steps are visited from the last to the first. Each needs of its input what its function reads and, if it may
+ * pass the value on, what the later steps need. Immutable; each result is a new set.
+ */
+public final class NeededComponents {
+    private final JobPlan plan;
+    private final Class<?>[] types;
+    private final BitSet[] after;
+
+    private NeededComponents(JobPlan plan) {
+        this.plan = plan;
+        this.types = new Class<?>[plan.steps().size()];
+        this.after = new BitSet[types.length];
+        for (Step step : plan.steps()) {
+            types[step.id()] = step.types().valueClass();
+            after[step.id()] = PlainRecords.isPlain(types[step.id()]) ? new BitSet() : all(types[step.id()]);
+        }
+        BitSet running = plan.needed();
+        for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
+            Step step = plan.steps().get(id);
+            for (int input = 0; input < step.inputs().size(); input++) {
+                after[step.inputs().get(input)].or(ofSide(id, input));
+            }
+        }
+    }
+
+    public static NeededComponents of(JobPlan plan) {
+        return new NeededComponents(plan);
+    }
+
+    /**
+     * The components that a function needs in order to run; all if it may keep or return the record.
+     *
+     * @param function a Function1, Function2 or Mapper, or the exact class of one
+     * @param parameter which of its parameters takes the record, from 0
+     */
+    public static BitSet readBy(Object function, int parameter, Class<?> record) {
+        FunctionUse use = FunctionUse.of(function, parameter, record);
+        return use.returned() ? all(record) : (BitSet) use.read().clone();
+    }
+
+    /** The components of the values that this step leaves which any later step may read. */
+    public BitSet after(int step) {
+        return (BitSet) after[step].clone();
+    }
+
+    /**
+     * The components that a step, such as a join, and those after it may read of one input.
+     *
+     * @param input a position in {@link Step#inputs}
+     */
+    public BitSet ofSide(int id, int input) {
+        Step step = plan.steps().get(id);
+        Class<?> type = types[step.inputs().get(input)];
+        if (!PlainRecords.isPlain(type)) {
+            return all(type);
+        } else if (step.action() instanceof Action.Each each) {
+            return ofEach(id, each.form(), type);
+        } else if (step.action() instanceof Action.Union) {
+            return passedOn(id, type);
+        } else if (step.action() instanceof Action.Join join && join.type() != JoinType.COGROUP) {
+            return mapped(id, join.result(), join.exchanged() ? 1 - input : input, type);
+        }
+        return all(type);
+    }
+
+    private BitSet ofEach(int step, Form form, Class<?> type) {
+        if (form instanceof Form.MapValue map) {
+            return mapped(step, map.function(), 0, type);
+        } else if (form instanceof Form.MapWithKey map) {
+            return mapped(step, map.function(), 1, type);
+        } else if (form instanceof Form.FlatMap map) {
+            return readBy(map.function(), 0, type);
+        } else if (form instanceof Form.Filter filter) {
+            return or(readBy(filter.test(), 0, type), passedOn(step, type));
+        } else if (form instanceof Form.KeyBy keyBy) {
+            return or(readBy(keyBy.function(), 0, type), passedOn(step, type));
+        } else if (form instanceof Form.Rejects) {
+            return new BitSet();
+        } else if (form instanceof Form.Start start
+                && start.aggregation().readers().isPresent()) {
+            BitSet read = new BitSet();
+            for (Object reader : start.aggregation().readers().get()) {
+                read.or(readBy(reader, 0, type));
+            }
+            return read;
+        } else if (form instanceof Form.Opaque opaque && opaque.mapperClass().isPresent()) {
+            return readBy(opaque.mapperClass().get(), 1, type);
+        }
+        return all(type);
+    }
+
+    /** For a function whose result is the step's value. */
+    private BitSet mapped(int step, Object function, int parameter, Class<?> type) {
+        FunctionUse use = FunctionUse.of(function, parameter, type);
+        return or(use.returned() ? passedOn(step, type) : new BitSet(), use.read());
+    }
+
+    /** For a value that leaves the step as it came. Later steps may know it by another type, such as an interface. */
+    private BitSet passedOn(int step, Class<?> type) {
+        return types[step] == type ? after(step) : all(type);
+    }
+
+    private static BitSet all(Class<?> type) {
+        return FunctionUse.whole(type).read();
+    }
+
+    private static BitSet or(BitSet changed, BitSet other) {
+        changed.or(other);
+        return changed;
+    }
+}

@@ -1,0 +1,182 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Aggregate;
+import io.rondo.api.Aggregated;
+import io.rondo.api.Aggregates;
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Mapper;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.NullFirstCodec;
+import io.rondo.engine.data.codec.Pair;
+import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.aggregate.NamedResults;
+import io.rondo.engine.recorded.aggregate.Statistics;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.StepTypes;
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Records the steps of some aggregates, of each group or of all records.
+ *
+ * @param result makes a group's result of its key and the results of the aggregates; empty if it is that of the only
+ *     aggregate
+ * @param type of a group's result
+ */
+record AggregateSteps(
+        List<Aggregate<?, ?>> aggregates,
+        Optional<Function2<Object, Object[], Object>> result,
+        Supplier<DataType> type) {
+    private static final String VERB = "aggregate";
+    private static final DataType VOID = DataType.of(Void.class);
+
+    static AggregateSteps of(Aggregate<?, ?> aggregate) {
+        return new AggregateSteps(
+                checked(Collections.singletonList(aggregate)), Optional.empty(), () -> Statistics.typeOf(aggregate));
+    }
+
+    /** @param function the user's function, which {@code result} calls */
+    static AggregateSteps byPosition(
+            List<? extends Aggregate<?, ?>> aggregates,
+            Serializable function,
+            Function2<Object, Object[], Object> result) {
+        Refusals.requireArgument(function, VERB);
+        return new AggregateSteps(checked(aggregates), Optional.of(result), () -> ResultTypes.of(function, VERB));
+    }
+
+    /** @param function the user's function, which {@code result} calls */
+    static AggregateSteps byName(
+            List<? extends Aggregate<?, ?>> aggregates,
+            Serializable function,
+            Function2<Object, Aggregated, Object> result) {
+        List<Aggregate<?, ?>> names = checked(aggregates);
+        return byPosition(names, function, (key, all) -> result.apply(key, new NamedResults(names, all)));
+    }
+
+    private static List<Aggregate<?, ?>> checked(List<? extends Aggregate<?, ?>> aggregates) {
+        Refusals.requireArgument(aggregates, VERB);
+        if (aggregates.isEmpty()) {
+            throw new IllegalPlan("aggregate is given an empty list. Put at least one aggregate into it.");
+        }
+        for (Aggregate<?, ?> aggregate : aggregates) {
+            Refusals.requireArgument(aggregate == null ? null : aggregate.of(), VERB);
+        }
+        return List.copyOf(aggregates);
+    }
+
+    /** The user's objects that the steps call. */
+    private Object functions() {
+        return new Object[] {aggregates, result.orElse(null)};
+    }
+
+    Flow ofEach(GroupSteps groups) {
+        if (onlyCountsDistinct() && groups.needsOwnShuffle()) {
+            Flow distinct = distinctPairs(extracted(groups.input()));
+            return counting().ofEach(new GroupSteps(distinct, null, groups.grouping()));
+        }
+        StepTypes types = groups.input().types().withValues(type);
+        return groups.aggregate(VERB, new Statistics(aggregates, result).aggregation(), types, functions());
+    }
+
+    /** All records are one group of the only reducer, which thus knows if there were none. */
+    Flow ofAll(Flow input) {
+        Flow keyless = input.mapKeys(
+                VERB,
+                new StepTypes(() -> VOID, input.types().values(), false),
+                null,
+                new Form.KeyBy(value -> null),
+                (key, value, out) -> out.emit(null, value));
+        Statistics statistics = new Statistics(aggregates, result);
+        return ofEach(new GroupSteps(keyless, null, Grouping.NONE.reducers(1)))
+                .then(
+                        VERB,
+                        new Action.Each(() -> new OnlyResult(statistics), Code.CHANGES_KEYS),
+                        new StepTypes(() -> VOID, type, false),
+                        functions());
+    }
+
+    /**
+     * Whether a first shuffle can remove the repeated values and a second one count the rest. Then no task holds all
+     * values of a group, and all tasks share those of a large one.
+     */
+    private boolean onlyCountsDistinct() {
+        return aggregates.size() == 1 && aggregates.get(0).kind() == Aggregate.Kind.COUNT_DISTINCT;
+    }
+
+    /** These steps with a count of the values that are not null in place of the only aggregate. */
+    private AggregateSteps counting() {
+        return new AggregateSteps(List.of(Aggregates.count(value -> value)), result, type);
+    }
+
+    /** Replaces each value by what the only aggregate extracts from it. */
+    @SuppressWarnings("unchecked")
+    private Flow extracted(Flow input) {
+        Function1<Object, Object> of =
+                (Function1<Object, Object>) aggregates.get(0).of();
+        DataType values = ResultTypes.of(of, "countDistinct");
+        return input.mapValues(
+                VERB,
+                input.types().withValues(() -> values),
+                of,
+                new Form.MapValue(of),
+                (key, value, out) -> out.emit(key, of.apply(value)));
+    }
+
+    /** Each pair of a key and a value once. Nulls stay, so that no group is lost. */
+    private static Flow distinctPairs(Flow flow) {
+        flow.refusePositions(VERB);
+        ShuffleFormat format = new ShuffleFormat(
+                Pair.codec(Codecs.key(flow.keyType()), new NullFirstCodec<>(Codecs.key(flow.valueType()))),
+                Codecs.value(DataType.of(Long.class)),
+                Optional.of((left, right) -> left),
+                Optional.empty(),
+                false,
+                0);
+        return flow.mapKeys(
+                        VERB,
+                        Flow.INTERNAL,
+                        null,
+                        new Form.PairAsKey(),
+                        (key, value, out) -> out.emit(new Pair(key, value), 0L))
+                .gather(VERB, format, Flow.INTERNAL)
+                .mapKeys(
+                        VERB,
+                        flow.types(),
+                        null,
+                        new Form.KeyAsPair(),
+                        (pair, zero, out) -> Pair.unpack(null, pair, out));
+    }
+
+    /** Passes on the result of the only group, or else gives the result of no values. */
+    private static final class OnlyResult implements Mapper<Object, Object, Object, Object> {
+        private final Statistics statistics;
+        private boolean found;
+
+        OnlyResult(Statistics statistics) {
+            this.statistics = statistics;
+        }
+
+        @Override
+        public void map(Object key, Object value, Emitter<Object, Object> out) {
+            found = true;
+            out.emit(null, value);
+        }
+
+        @Override
+        public void cleanup(Emitter<Object, Object> out) throws Exception {
+            if (!found) {
+                out.emit(null, statistics.ofNothing());
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.engine.recorded.graph.Call;
+import java.lang.StackWalker.StackFrame;
+import java.util.regex.Pattern;
+
+/** Finds the line of the program that is calling the API. */
+final class CallSites {
+    /**
+     * The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)},
+     * and the wrapper of Hadoop's jobs for all their steps.
+     */
+    private static final Pattern NOT_PROGRAM =
+            Pattern.compile("(java|io\\.rondo\\.(api|engine|mapreduce\\.program))\\..*|io\\.rondo\\.client\\.[^.]*");
+
+    private CallSites() {}
+
+    static Call of(String verb, String subject) {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.takeWhile(frame -> !frame.getClassName().equals(Plans.class.getName()))
+                        .filter(frame ->
+                                !NOT_PROGRAM.matcher(frame.getClassName()).matches())
+                        .findFirst())
+                .map(frame -> new Call(verb, subject, file(frame), Math.max(0, frame.getLineNumber())))
+                .orElseGet(() -> new Call(verb, subject, "", 0));
+    }
+
+    /** The name of a mapper's or reducer's class without its package and outer classes; empty if it has none. */
+    static String nameOf(Class<?> type) {
+        String name = type.getName();
+        int start = Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1;
+        while (start < name.length() && Character.isDigit(name.charAt(start))) { // as in a local class
+            start++;
+        }
+        return type.isHidden() ? "" : name.substring(start);
+    }
+
+    /** A class that was compiled with {@code -g:none} has only its name. */
+    private static String file(StackFrame frame) {
+        String type = frame.getClassName();
+        return frame.getFileName() == null ? type.substring(type.lastIndexOf('.') + 1) : frame.getFileName();
+    }
+}

@@ -1,0 +1,75 @@
+package io.rondo.engine.recorded;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+
+/** Limits a task's counters. The master keeps them for each task, and writes them to its journal and snapshots. */
+public final class CounterLimits {
+    /** The maximum number of a program's counters. */
+    public static final int MAX = 200;
+
+    /** The engine has some twenty. */
+    private static final int MAX_OF_ENGINE = 50;
+    /** In bytes, with the group and the dot. */
+    private static final int MAX_NAME = 128;
+
+    /** Hadoop allows 128 characters for a group and 64 for a name, and both may have a display name. */
+    private static final int MAX_FOREIGN_NAME = 2048;
+    /** The bytes that a counter's value and framing take at most. */
+    private static final int BESIDE_NAME = 20;
+
+    private CounterLimits() {}
+
+    /** Whether a task may have counters with these names, among them the engine's. */
+    public static boolean allow(Collection<String> names) {
+        List<String> engines =
+                names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
+        return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
+    }
+
+    /** Whether the program's counters are at most {@link #MAX}, and their names short enough on average. */
+    private static boolean fit(Collection<String> names) {
+        int[] lengths = names.stream()
+                .filter(CounterNames::isProgram)
+                .mapToInt(CounterLimits::bytes)
+                .toArray();
+        return lengths.length <= MAX
+                && Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
+                && Arrays.stream(lengths)
+                                .mapToLong(length -> length + BESIDE_NAME)
+                                .sum()
+                        <= MAX * (MAX_NAME + BESIDE_NAME);
+    }
+
+    /** Throws an IllegalStateException if the counters that an integration brings do not fit. */
+    public static void checkAll(Collection<String> names) {
+        if (!fit(names)) {
+            throw new IllegalStateException("The attempt's " + names.size() + " counters are too many, or their names"
+                    + " too long. There is room for " + MAX + " with names of " + MAX_NAME + " bytes on average."
+                    + " Write data about single records to an output.");
+        }
+    }
+
+    private static int bytes(String name) {
+        return name.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    static boolean isShort(String name) {
+        return bytes(name) <= MAX_NAME;
+    }
+
+    /**
+     * Throws an IllegalStateException if a program may not add this counter.
+     *
+     * @param others the number of counters that the task has already
+     */
+    public static void check(String name, int others) {
+        if (others >= MAX || !isShort(name)) {
+            throw new IllegalStateException("An attempt may have " + MAX + " counters with names of " + MAX_NAME
+                    + " bytes. The counter " + name + (others >= MAX ? " is one too many." : " has too long a name.")
+                    + " Write data about single records to an output.");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.base.text.Excerpt;
+
+/** The names of counters outside of a program, where group and name are one string. */
+public final class CounterNames {
+    /** The counter of the scratch files that were written because memory was too small. */
+    public static final String SPILLS = "rondo.spills";
+
+    /** The counter of the bytes in these files. */
+    public static final String SPILLED_BYTES = "rondo.spilled-bytes";
+
+    /** The counter of the records in those of these files that a sort or a merge has written. */
+    public static final String SPILLED_SORT_RECORDS = "rondo.spilled-sort-records";
+
+    /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
+    public static final String REJECTED_ROWS = "rondo.rejected-rows";
+
+    /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
+    public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
+
+    /** Begins a counter of those among these rows that one file has. A job has it for a few files only. */
+    public static final String WINDOWS_1252_FILE = WINDOWS_1252_ROWS + " in ";
+
+    /** The counter of the partitions with rows that an incremental job overwrites, once for each task that writes there. */
+    public static final String REPLACED_PARTITIONS = "rondo.replaced-partitions";
+
+    /** Begins a counter that names one of these partitions. A job has it for a few only. */
+    public static final String REPLACED_PARTITION = REPLACED_PARTITIONS + " in ";
+
+    /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
+    public static final String KEY_FILTERS = "rondo.key-filters";
+
+    /** Is 1 for a run that has started no job, since its incremental inputs had nothing new. */
+    public static final String NOTHING_NEW = "rondo.nothing-new";
+
+    /** The group of the engine's counters. */
+    private static final String ENGINE = "rondo";
+
+    private CounterNames() {}
+
+    /**
+     * Returns {@code group.name}. A dot in the name is escaped by a backslash, so that different counters never get the
+     * same name: groups are often class names. Throws IllegalArgumentException for the engine's group.
+     */
+    public static String of(String group, String name) {
+        if (group.equals(ENGINE) || group.startsWith(ENGINE + ".")) {
+            throw new IllegalArgumentException("The counter " + name + " is in the group " + group
+                    + ", which is the engine's. Choose another group.");
+        }
+        return joined(group, name);
+    }
+
+    /** The same for any group, to look a counter up. */
+    public static String joined(String group, String name) {
+        return group + "." + (name.indexOf('.') < 0 ? name : name.replace(".", "\\."));
+    }
+
+    /** {@link #WINDOWS_1252_FILE}, and as much of the end of a file's URI as a name has room for. */
+    public static String ofWindows1252File(String uri) {
+        return example(WINDOWS_1252_FILE, uri);
+    }
+
+    /** The same for {@link #REPLACED_PARTITION}. */
+    public static String ofReplacedPartition(String partition) {
+        return example(REPLACED_PARTITION, partition);
+    }
+
+    private static String example(String prefix, String place) {
+        String name = prefix + place;
+        for (int chars = place.length(); !CounterLimits.isShort(name); chars--) {
+            name = prefix + "…" + Excerpt.end(place, chars);
+        }
+        return name;
+    }
+
+    /** Whether a counter names a file or a partition as an example. */
+    public static boolean isExample(String name) {
+        return name.startsWith(WINDOWS_1252_FILE) || name.startsWith(REPLACED_PARTITION);
+    }
+
+    /** Whether a counter belongs to a program, and not to the engine. */
+    public static boolean isProgram(String name) {
+        return !name.startsWith(ENGINE + ".");
+    }
+}

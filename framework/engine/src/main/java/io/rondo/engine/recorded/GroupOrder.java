@@ -1,0 +1,50 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Partitioner;
+import io.rondo.api.codec.Descending;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Orders;
+import io.rondo.engine.data.codec.ResultTypes;
+import java.util.List;
+
+/** Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank. */
+record GroupOrder(Function1<Object, Object> rank, boolean descending) {
+    private sealed interface CompositeKey {
+        Object key();
+    }
+
+    private record AscendingKey<K, R>(K key, R rank) implements CompositeKey {}
+
+    private record DescendingKey<K, R>(K key, @Descending R rank) implements CompositeKey {}
+
+    /** The step's name in the program. */
+    String verb() {
+        return descending ? "sortedByDescending" : "sortedBy";
+    }
+
+    Codec<Object> keys(DataType keyType) {
+        DataType rankType = ResultTypes.of(rank, verb());
+        Orders.codec(rankType, verb());
+        DataType composite =
+                new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
+        return Codecs.grouped(Codecs.key(composite), List.of("key"));
+    }
+
+    /** Emits a record under its composite key. */
+    void compose(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+        Object found = rank.apply(value);
+        out.emit(descending ? new DescendingKey<>(key, found) : new AscendingKey<>(key, found), value);
+    }
+
+    static Object ownKey(Object composite) {
+        return ((CompositeKey) composite).key();
+    }
+
+    static Partitioner<Object> ofOwnKeys(Partitioner<Object> partitioner) {
+        return (key, partitions) -> partitioner.partition(ownKey(key), partitions);
+    }
+}

@@ -1,0 +1,159 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.Reducer;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.recorded.Flow.Keys;
+import io.rondo.engine.recorded.aggregate.AdjacentAggregation;
+import io.rondo.engine.recorded.aggregate.Aggregation;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.StepTypes;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Records the steps for what becomes of groups. It folds before the shuffle where the order of values does not matter,
+ * and leaves a shuffle out where an earlier one has brought the keys together.
+ *
+ * @param last the shuffle that the input comes straight from; null if there is none
+ */
+record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
+    GroupSteps with(Grouping choices) {
+        return new GroupSteps(input, last, choices);
+    }
+
+    GroupSteps calling(String verb, String subject) {
+        return new GroupSteps(input.calling(verb, subject), last, grouping);
+    }
+
+    /** The same groups, from the input of the last shuffle if one shuffle can do the work of both. */
+    private GroupSteps merged() {
+        if (last instanceof LastShuffle.ByKey earlier) {
+            Optional<Grouping> both = earlier.grouping().followedBy(grouping);
+            if (both.isPresent()) {
+                return new GroupSteps(earlier.input().replacing(input), null, both.get());
+            }
+        }
+        return new GroupSteps(input, null, grouping);
+    }
+
+    /** Whether the input is already grouped as the program wants it. */
+    private boolean isAlreadyGrouped() {
+        return input.keys() != Keys.SCATTERED && grouping.isPlain() && grouping.reducers() == 0;
+    }
+
+    /** Whether the groups need a shuffle of their own, which may take their values in any order and form. */
+    boolean needsOwnShuffle() {
+        return !isAlreadyGrouped() && last == null && !grouping.sortsGroups() && grouping.combiner() == null;
+    }
+
+    private ShuffleFormat format() {
+        return grouping.format(input.keyType(), Codecs.value(input.valueType()));
+    }
+
+    <K, V> Dataset<K, V> records(String verb) {
+        if (isAlreadyGrouped()) {
+            return new RecordedDataset<>(input, last);
+        }
+        if (last instanceof LastShuffle.ByOtherKey earlier && grouping.isPlain() && grouping.reducers() > 0) {
+            return new RecordedDataset<>(earlier.withPartitions().apply(grouping.reducers()));
+        }
+        if (last == null && input.sorted() && grouping.isPlain() && grouping.reducers() == 1) {
+            return new RecordedDataset<>(WholeDatasetSteps.inTurn(verb, input, Long.MAX_VALUE));
+        }
+        if (last != null) {
+            return merged().records(verb);
+        }
+        if (grouping.order() != null) {
+            Reducer<Object, Object, Object, Object> all =
+                    (key, values, out) -> values.forEach(value -> out.emit(key, value));
+            Flow ordered = reduce(verb, () -> all, Code.KEEPS_KEYS, input.types(), null)
+                    .repeatingKeys();
+            return new RecordedDataset<>(
+                    ordered, grouping.totalOrder() ? new LastShuffle.OfGroups(input, grouping) : null);
+        }
+        // An engine may pass a group's records on under its first key, so only a reducer gets groups of several keys.
+        Flow gathered = input.gather(verb, with(grouping.ofWholeKeys()).format(), input.types(), grouping)
+                .with(grouping.combiner() == null ? Keys.ADJACENT : Keys.UNIQUE);
+        return new RecordedDataset<>(
+                gathered,
+                grouping.sortsGroups()
+                        ? new LastShuffle.OfGroups(input, grouping)
+                        : new LastShuffle.ByKey(input, grouping));
+    }
+
+    <K, V> Dataset<K, V> fold(Combiner<Object> fold) {
+        input.refusePositions("fold");
+        Refusals.requireArgument(fold, "fold");
+        return grouping.sortsGroups() || isAlreadyGrouped() && last == null
+                ? new RecordedDataset<>(
+                        aggregate("fold", Aggregation.fold(fold, input.valueType()), input.types(), fold))
+                : with(grouping.combine(fold, "fold")).records("fold");
+    }
+
+    /**
+     * Adds the steps of an aggregation. If it emits several records for a group, the caller must apply
+     * {@link Flow#repeatingKeys} to the result.
+     */
+    Flow aggregate(String verb, Aggregation aggregation, StepTypes types, Object functions) {
+        input.refusePositions(verb);
+        if (isAlreadyGrouped()) {
+            Codec<Object> keys = Codecs.shuffleKey(input.keyType());
+            Action each = new Action.Each(() -> new AdjacentAggregation(aggregation, keys), Code.KEEPS_KEYS);
+            return input.then(verb, each, types, functions).with(Keys.UNIQUE);
+        }
+        if (last != null) {
+            return merged().aggregate(verb, aggregation, types, functions);
+        }
+        if (grouping.sortsGroups() || grouping.combiner() != null) {
+            return reduce(verb, aggregation::reducer, Code.KEEPS_KEYS, types, functions);
+        }
+        Function1<Object, Object> start = aggregation.start();
+        ShuffleFormat format =
+                grouping.combine(aggregation.merge(), verb).format(input.keyType(), aggregation.partials());
+        return input.mapValues(
+                        verb,
+                        Flow.INTERNAL,
+                        new Object[] {functions, grouping},
+                        new Form.Start(aggregation),
+                        (key, value, out) -> out.emit(key, start.apply(value)))
+                .gather(verb, format, Flow.INTERNAL, grouping)
+                .mapValues(verb, types, functions, new Form.Finish(aggregation), aggregation.finish())
+                .with(Keys.UNIQUE);
+    }
+
+    /**
+     * Adds the steps of a reducer. If it keeps keys and emits several records for a group, the caller must apply
+     * {@link Flow#repeatingKeys} to the result.
+     */
+    Flow reduce(
+            String verb,
+            Supplier<Reducer<Object, Object, Object, Object>> reducer,
+            Code code,
+            StepTypes types,
+            Object functions) {
+        Keys keys = code != Code.KEEPS_KEYS ? Keys.SCATTERED : grouping.split() == null ? Keys.UNIQUE : Keys.ADJACENT;
+        if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE) {
+            return input.then(
+                            verb, new Action.Each(() -> new SingleValueReducer(reducer.get()), code), types, functions)
+                    .with(keys);
+        }
+        if (last != null) {
+            return merged().reduce(verb, reducer, code, types, functions);
+        }
+        Flow sent = grouping.order() == null
+                ? input
+                : input.mapKeys("sortedBy", Flow.INTERNAL, grouping, grouping.order()::compose);
+        Supplier<Reducer<Object, Object, Object, Object>> adapted = grouping.order() == null && grouping.split() == null
+                ? reducer
+                : () -> new SortedGroupReducer(reducer.get(), grouping, input.valueType());
+        return sent.then(verb, new Action.Gather(format(), Optional.of(adapted), code), types, functions, grouping)
+                .with(keys);
+    }
+}

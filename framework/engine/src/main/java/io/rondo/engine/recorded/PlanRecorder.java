@@ -1,0 +1,279 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Counter;
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
+import io.rondo.api.Lookup;
+import io.rondo.api.Output;
+import io.rondo.api.Plan;
+import io.rondo.api.RejectLimit;
+import io.rondo.api.WithRejects;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Origin;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.Source;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Call;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.StepTypes;
+import io.rondo.engine.recorded.graph.TaskBinding;
+import io.rondo.engine.recorded.reject.TappedInput;
+import io.rondo.plan.format.GeneratedRecords;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Records the steps of a program and makes a {@link JobPlan} of them. */
+final class PlanRecorder implements Plan {
+    /** In the order of the program. */
+    private final List<Step> steps = new ArrayList<>();
+
+    private final List<InputPlan<?, ?>> inputs = new ArrayList<>();
+    private final List<OutputPlan<?, ?>> outputs = new ArrayList<>();
+    /** By the steps that make their tables. */
+    private final Map<Integer, Lookup<?, ?>> lookups = new TreeMap<>();
+
+    private final TaskBinding binding = new TaskBinding();
+    private final LooseEnds looseEnds = new LooseEnds();
+    private final SharedInstances instances = new SharedInstances();
+    private final Map<String, String> settings;
+    private final RejectSteps rejects;
+    private final boolean traced;
+    private final Map<Object, Runnable> postponed = new LinkedHashMap<>();
+    private int writes;
+
+    private Optional<String> name = Optional.empty();
+    private Optional<Boolean> speculation = Optional.empty();
+
+    /** @param traced whether steps note the program's calls, which costs a look at the stack for each */
+    PlanRecorder(Map<String, String> settings, boolean traced) {
+        this.settings = settings;
+        this.rejects = new RejectSteps(this, settings);
+        this.traced = traced;
+    }
+
+    @Override
+    public Plan name(String jobName) {
+        Refusals.refuseRepeated(
+                name.isPresent(), "name", "Leave out one of " + name.orElse("") + " and " + jobName + ".");
+        name = Optional.of(jobName);
+        return this;
+    }
+
+    @Override
+    public Plan speculation(boolean allowed) {
+        Refusals.refuseRepeated(speculation.isPresent(), "speculation", "Leave out one of the two.");
+        speculation = Optional.of(allowed);
+        return this;
+    }
+
+    @Override
+    public <K, V> Dataset<K, V> read(Origin<K, V> source) {
+        return new RecordedDataset<>(reading(source));
+    }
+
+    @Override
+    public <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit) {
+        Refusals.requireArgument(limit, "readWithRejects");
+        return rejects.ofRead(reading(rows), limit);
+    }
+
+    private Flow reading(Origin<?, ?> source) {
+        inputs.add(input(source instanceof TypedFiles typed ? typed.files() : source));
+        RecordTypes types = typesOf(source);
+        Step read = add(
+                "read",
+                List.of(),
+                List.of(),
+                new Action.Read(inputs.size() - 1),
+                new StepTypes(types::keys, types::values, types.positions()));
+        Flow records = new Flow(this, read, Flow.Keys.SCATTERED);
+        rejects.noteRead(records);
+        return records;
+    }
+
+    private static RecordTypes typesOf(Origin<?, ?> source) {
+        if (source instanceof TypedFiles typed) {
+            return typed.types();
+        }
+        return new RecordTypes(
+                DataType.of(source.keyType()), DataType.of(source.valueType()), source.keysArePositions());
+    }
+
+    private InputPlan<?, ?> input(Origin<?, ?> source) {
+        if (source instanceof Source) {
+            return new InputPlan<>(source);
+        }
+        if (!(source instanceof Input<?, ?> files)) {
+            throw new IllegalPlan(
+                    source.name() + " cannot be read. Implement Source, or make an Input with a format of your own.");
+        }
+        if (files.format() instanceof GeneratedRecords<?, ?> generated) {
+            return new InputPlan<>(generated);
+        }
+        if (files.paths().isEmpty()) {
+            throw new IllegalPlan("An input names no path. Give at least one.");
+        }
+        return new InputPlan<>(InputPlan.configured(files, settings), Optional.of(new TappedInput()));
+    }
+
+    @Override
+    public Plan output(String outputName, Destination<?, ?> sink) {
+        if (!outputName.matches("[a-z][a-z0-9-]{0,40}") || outputName.startsWith("main")) {
+            throw new IllegalPlan("An output cannot be named " + outputName
+                    + ": use lower case letters, digits and hyphens, and not a name that begins with main.");
+        }
+        addOutput(outputName, false, sink, StepTypes.unknown("A named output takes any records."), Optional.empty());
+        return this;
+    }
+
+    @Override
+    public Counter counter(String group, String counterName) {
+        CounterLimits.check(CounterNames.of(group, counterName), 0);
+        return binding.counter(group, counterName);
+    }
+
+    void postpone(Object key, Runnable later) {
+        postponed.put(key, later);
+    }
+
+    RejectSteps rejects() {
+        return rejects;
+    }
+
+    Step step(int id) {
+        return steps.get(id);
+    }
+
+    InputPlan<?, ?> input(int number) {
+        return inputs.get(number);
+    }
+
+    LooseEnds looseEnds() {
+        return looseEnds;
+    }
+
+    /** The earlier calls and the present one, unless they have its verb. */
+    List<Call> withCall(List<Call> earlier, String verb, String subject) {
+        // The step that sorts groups is sortedBy in either direction, since its name is part of the fingerprint.
+        if (!traced || earlier.stream().map(Call::verb).anyMatch(List.of(verb, verb + "Descending")::contains)) {
+            return earlier;
+        }
+        List<Call> calls = new ArrayList<>(earlier);
+        calls.add(CallSites.of(verb, subject));
+        return calls;
+    }
+
+    /**
+     * @param earlier calls that the step carries out too
+     * @param functions the user's objects that the action calls; they may have captured lookups
+     */
+    Step add(String verb, List<Call> earlier, List<Integer> from, Action action, StepTypes types, Object... functions) {
+        List<Object> given = Arrays.stream(functions).filter(Objects::nonNull).toList();
+        Object[] objects =
+                given.stream().filter(function -> !(function instanceof Class)).toArray();
+        List<Integer> asked = new ArrayList<>();
+        for (Map.Entry<Integer, Lookup<?, ?>> lookup : lookups.entrySet()) {
+            if (CapturedLookups.mayAsk(objects, lookup.getValue())) {
+                asked.add(lookup.getKey());
+                looseEnds.remove(lookup.getValue());
+            }
+        }
+        Step step = new Step(steps.size(), verb, from, asked, action, types, given, withCall(earlier, verb, ""));
+        instances.add(step, functions);
+        steps.add(step);
+        return step;
+    }
+
+    void showAs(Step step, List<Call> calls) {
+        steps.set(
+                step.id(),
+                new Step(
+                        step.id(),
+                        step.verb(),
+                        step.inputs(),
+                        step.lookups(),
+                        step.action(),
+                        step.types(),
+                        step.functions(),
+                        calls));
+    }
+
+    <K, V> Lookup<K, V> lookup(Step table) {
+        Lookup<K, V> lookup = binding.lookup(table.id());
+        lookups.put(table.id(), lookup);
+        looseEnds.add(lookup, table.verb());
+        return lookup;
+    }
+
+    /** Adds a main output, which takes the records of a step. */
+    void write(Flow flow, Destination<?, ?> sink, Optional<Function1<Object, String>> directory) {
+
+        writes++;
+        addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
+        flow.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
+    }
+
+    /** Adds a named output, which takes the records of a step too. */
+    void writeByName(Flow flow, String outputName, Sink<?, ?> sink) {
+        writes++;
+        output(outputName, sink);
+        flow.then("write", new Action.Write(outputs.size() - 1), flow.types());
+    }
+
+    /** Adds the output that the job's settings ask for. A program may have taken its usual name. */
+    void writeRejects(Flow flow, Output<?, ?> files) {
+        boolean taken = outputs.stream().anyMatch(output -> output.name().equals("rejects"));
+        addOutput(taken ? "main-rejects" : "rejects", true, files, flow.types(), Optional.empty());
+        flow.then("write", new Action.Write(outputs.size() - 1), flow.types());
+    }
+
+    private void addOutput(
+            String outputName,
+            boolean main,
+            Destination<?, ?> sink,
+            StepTypes types,
+            Optional<Function1<Object, String>> directory) {
+        if (!(sink instanceof Output || sink instanceof Sink)) {
+            throw new IllegalPlan(sink.name()
+                    + " cannot be written to. Implement Sink, or make an Output with a format of your own.");
+        }
+        for (OutputPlan<?, ?> present : outputs) {
+            if (present.name().equals(outputName)) {
+                throw new IllegalPlan("Two outputs are named " + outputName + ". Give each a name of its own.");
+            }
+            if (present.destination().name().equals(sink.name())) {
+                throw new IllegalPlan("Two outputs go to " + sink.name()
+                        + (sink instanceof Sink
+                                ? ". Write the union of their records once."
+                                : ". Give each a path of its own."));
+            }
+        }
+        Destination<?, ?> typed = sink instanceof Output<?, ?> files
+                ? new Output<>(files.path(), files.format().forValues(types.valueClass()), files.mode())
+                : sink;
+        outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
+    }
+
+    /** @param otherwise the job's name if the program sets none */
+    JobPlan finish(String otherwise) {
+        postponed.values().forEach(Runnable::run);
+        if (writes == 0) {
+            throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
+        }
+        looseEnds.refuse();
+        rejects.finish();
+        return new JobPlan(name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), binding);
+    }
+}

@@ -1,0 +1,547 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Aggregate;
+import io.rondo.api.Aggregated;
+import io.rondo.api.Combiner;
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.Grouped;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Lookup;
+import io.rondo.api.Mapper;
+import io.rondo.api.Output;
+import io.rondo.api.Partitioner;
+import io.rondo.api.Reducer;
+import io.rondo.api.RejectLimit;
+import io.rondo.api.WithRejects;
+import io.rondo.api.io.Destination;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.ColumnDirectories;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.StepTypes;
+import io.rondo.engine.recorded.pipe.PipeMapper;
+import io.rondo.engine.recorded.pipe.TaskCommand;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** A dataset that adds the program's steps to its plan. Immutable. */
+@SuppressWarnings("unchecked") // the plan holds records as objects; the API's signatures have checked their types
+final class RecordedDataset<K, V> implements Dataset<K, V> {
+    private final Flow flow;
+    private final LastShuffle last;
+
+    /** @param last the shuffle that these records come straight from; null if there is none */
+    RecordedDataset(Flow flow, LastShuffle last) {
+        this.flow = flow;
+        this.last = last;
+        flow.plan().looseEnds().add(this, flow.step().verb());
+    }
+
+    RecordedDataset(Flow flow) {
+        this(flow, null);
+    }
+
+    /** Marks this dataset as used. */
+    Flow use() {
+        flow.plan().looseEnds().remove(this);
+        return flow;
+    }
+
+    private Flow use(String verb, Object argument) {
+        Refusals.requireArgument(argument, verb);
+        return use();
+    }
+
+    private <L, W> RecordedDataset<L, W> other(String verb, Dataset<L, W> dataset) {
+        if (dataset instanceof RecordedDataset<L, W> recorded && recorded.flow.plan() == flow.plan()) {
+            return recorded;
+        }
+        throw new IllegalPlan(verb + " needs two datasets of one plan. Read both with the plan that define is given.");
+    }
+
+    private StepTypes resultsOf(String verb, Serializable function) {
+        return flow.types().withValues(() -> ResultTypes.of(function, verb));
+    }
+
+    @Override
+    public <R> Dataset<K, R> map(Function1<? super V, R> function) {
+        return new RecordedDataset<>(use("map", function)
+                .mapValues(
+                        "map",
+                        resultsOf("map", function),
+                        function,
+                        new Form.MapValue((Function1<Object, Object>) function),
+                        (key, value, out) -> out.emit(key, function.apply((V) value))));
+    }
+
+    @Override
+    public <R> WithRejects<K, R> mapWithRejects(
+            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions) {
+        String verb = "mapWithRejects";
+        Refusals.requireArgument(limit, verb);
+        return flow.plan()
+                .rejects()
+                .ofMap(
+                        use(verb, function),
+                        (Function1<Object, Object>) function,
+                        resultsOf(verb, function),
+                        limit,
+                        List.of(exceptions));
+    }
+
+    @Override
+    public <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function) {
+        String verb = "mapWithKey";
+        return new RecordedDataset<>(use(verb, function)
+                .mapValues(
+                        verb,
+                        resultsOf(verb, function),
+                        function,
+                        new Form.MapWithKey((Function2<Object, Object, Object>) function),
+                        (key, value, out) -> out.emit(key, function.apply((K) key, (V) value))));
+    }
+
+    @Override
+    public <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function) {
+        StepTypes types = flow.types()
+                .withValues(() ->
+                        DataType.of(ResultTypes.of(function, "flatMap").type().getComponentType()));
+        Form form = new Form.FlatMap((Function1<Object, Object>) (Function1<?, ?>) function);
+        Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, form, (key, value, out) -> {
+            for (Object element :
+                    Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an array")) {
+                out.emit(key, element);
+            }
+        });
+        return new RecordedDataset<>(mapped.repeatingKeys());
+    }
+
+    @Override
+    public Dataset<K, V> filter(Function1<? super V, Boolean> test) {
+        Form form = new Form.Filter((Function1<Object, Object>) (Function1<?, ?>) test);
+        return new RecordedDataset<>(use("filter", test)
+                .mapValues("filter", flow.types(), test, form, (key, value, out) -> {
+                    if (test.apply((V) value)) {
+                        out.emit(key, value);
+                    }
+                }));
+    }
+
+    @Override
+    public <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key) {
+        return new RecordedDataset<>(keyed("keyBy", key));
+    }
+
+    private Flow keyed(String verb, Function1<? super V, ?> function) {
+        StepTypes types =
+                new StepTypes(() -> ResultTypes.of(function, verb), flow.types().values(), false);
+        Form form = new Form.KeyBy((Function1<Object, Object>) function);
+        return use(verb, function)
+                .mapKeys(
+                        verb,
+                        types,
+                        function,
+                        form,
+                        (before, value, out) -> out.emit(function.apply((V) value), value));
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> map(Class<? extends Mapper<? super K, ? super V, K2, V2>> type) {
+        DataType[] types = Generics.arguments(type, Mapper.class);
+        Instances<?> mappers = Instances.of(type);
+        Action each = new Action.Each(
+                () -> (Mapper<Object, Object, Object, Object>) mappers.make(),
+                Code.USER,
+                new Form.Opaque(Optional.of(type)));
+        return new RecordedDataset<>(
+                use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3]), type));
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> map(
+            Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType) {
+        Form form = new Form.Opaque(Optional.ofNullable(mapper).map(Object::getClass));
+        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER, form);
+        StepTypes types = StepTypes.of(DataType.of(keyType), DataType.of(valueType));
+        return new RecordedDataset<>(use("map", mapper)
+                .calling("map", CallSites.nameOf(mapper.getClass()))
+                .then("map", each, types, mapper));
+    }
+
+    @Override
+    public Dataset<Void, String> pipe(String command, Map<String, String> environment) {
+        Refusals.requireCommand(Collections.singletonList(command), environment);
+        return pipe(TaskCommand.ofShell(command, environment));
+    }
+
+    @Override
+    public Dataset<Void, String> pipe(List<String> command, Map<String, String> environment) {
+        Refusals.requireCommand(command, environment);
+        return pipe(TaskCommand.ofWords(command, environment));
+    }
+
+    private Dataset<Void, String> pipe(TaskCommand command) {
+        Action each = new Action.Each(() -> new PipeMapper(command), Code.CHANGES_KEYS, new Form.Pipe());
+        StepTypes types = StepTypes.of(DataType.of(Void.class), DataType.of(String.class));
+        return new RecordedDataset<>(use().calling("pipe", command.toString()).then("pipe", each, types));
+    }
+
+    @Override
+    public Dataset<K, V> union(Dataset<K, V> other) {
+        Flow that = other("union", other).use();
+        StepTypes types = new StepTypes(
+                common("union", "keys", flow.types().keys(), that.types().keys()),
+                common("union", "values", flow.types().values(), that.types().values()),
+                flow.types().positions() || that.types().positions());
+        return new RecordedDataset<>(both("union", that, new Action.Union(), types, null));
+    }
+
+    private static Supplier<DataType> common(
+            String verb, String what, Supplier<DataType> one, Supplier<DataType> other) {
+        Optional<DataType> first = StepTypes.known(one);
+        Optional<DataType> second = StepTypes.known(other);
+        if (first.isPresent() && second.isPresent() && !first.equals(second)) {
+            throw new IllegalPlan(verb + " needs " + what + " of one type, not " + first.get() + " and " + second.get()
+                    + ". Map them to the same type first.");
+        }
+        return first.isPresent() ? one : other;
+    }
+
+    private Flow both(String verb, Flow that, Action action, StepTypes types, Object function) {
+        List<Integer> inputs = List.of(use().step().id(), that.step().id());
+        return new Flow(
+                flow.plan(), flow.plan().add(verb, List.of(), inputs, action, types, function), Flow.Keys.SCATTERED);
+    }
+
+    @Override
+    public Dataset<Void, V> distinct() {
+        Flow records = use().calling("distinct", "");
+        return resizable(partitions -> WholeDatasetSteps.distinct(records, partitions));
+    }
+
+    @Override
+    public Dataset<K, V> sorted() {
+        return choosing().sorted();
+    }
+
+    @Override
+    public <O> Dataset<K, V> sortedBy(Function1<? super V, O> order) {
+        return sortedBy("sortedBy", order, false);
+    }
+
+    @Override
+    public <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order) {
+        return sortedBy("sortedByDescending", order, true);
+    }
+
+    private Dataset<K, V> sortedBy(String verb, Function1<? super V, ?> order, boolean descending) {
+        Flow records = use(verb, order).calling(verb, "");
+        RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
+        IntFunction<Flow> sorted = partitions -> WholeDatasetSteps.sortedBy(verb, records, sort, partitions);
+        IntFunction<Flow> first = count -> WholeDatasetSteps.first("limit", records, count, sort);
+        return new RecordedDataset<>(sorted.apply(0), new LastShuffle.ByOtherKey(sorted, first));
+    }
+
+    @Override
+    public <O> Dataset<K, V> top(int count, Function1<? super V, O> order) {
+        return first("top", count, order, true);
+    }
+
+    @Override
+    public <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order) {
+        return first("bottom", count, order, false);
+    }
+
+    private Dataset<K, V> first(String verb, int count, Function1<? super V, ?> order, boolean descending) {
+        Flow records = use(verb, order);
+        RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
+        return inOnePart(verb, WholeDatasetSteps.first(verb, records, count, sort));
+    }
+
+    @Override
+    public Dataset<K, V> limit(int count) {
+        if (count < 0) {
+            throw new IllegalPlan("limit(" + count + "): the count must be 0 or more.");
+        }
+        return inOnePart("limit", WholeDatasetSteps.limit(use(), last, count));
+    }
+
+    private static <K, V> Dataset<K, V> inOnePart(String verb, Flow records) {
+        return resizable(partitions -> {
+            if (partitions > 1) {
+                throw new IllegalPlan(verb + " leaves its records in one part file, not in " + partitions
+                        + ". Leave out reducers, or put sortedBy between the two.");
+            }
+            return records;
+        });
+    }
+
+    @Override
+    public <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate) {
+        return new RecordedDataset<>(AggregateSteps.of(aggregate).ofAll(use()));
+    }
+
+    @Override
+    public <R> Dataset<Void, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result) {
+        return new RecordedDataset<>(AggregateSteps.byName(aggregates, result, (none, all) -> result.apply(all))
+                .ofAll(use()));
+    }
+
+    private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {
+        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps, null));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(joined("join", JoinType.INNER, other, result));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> leftJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(joined("leftJoin", JoinType.LEFT, other, result));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result) {
+        return new RecordedDataset<>(
+                joined("fullJoin", JoinType.FULL, other, result).with(Flow.Keys.ADJACENT));
+    }
+
+    @Override
+    public <W, R> Dataset<K, R> cogroup(Dataset<K, W> other, Function2<Iterable<V>, Iterable<W>, R> result) {
+        return new RecordedDataset<>(
+                joined("cogroup", JoinType.COGROUP, other, result).with(Flow.Keys.UNIQUE));
+    }
+
+    @Override
+    public Dataset<K, V> semiJoin(Dataset<K, ?> other) {
+        return new RecordedDataset<>(filtered("semiJoin", JoinType.SEMI, other));
+    }
+
+    @Override
+    public Dataset<K, V> antiJoin(Dataset<K, ?> other) {
+        return new RecordedDataset<>(filtered("antiJoin", JoinType.ANTI, other));
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> join(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("join", key).join(other("join", other).side("join", otherKey), result);
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> leftJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("leftJoin", key).leftJoin(other("leftJoin", other).side("leftJoin", otherKey), result);
+    }
+
+    @Override
+    public <K2, W, R> Dataset<K2, R> fullJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function2<? super V, ? super W, R> result) {
+        return side("fullJoin", key).fullJoin(other("fullJoin", other).side("fullJoin", otherKey), result);
+    }
+
+    @Override
+    public <K2, W> Dataset<K2, V> semiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        return side("semiJoin", key).semiJoin(other("semiJoin", other).side("semiJoin", otherKey));
+    }
+
+    @Override
+    public <K2, W> Dataset<K2, V> antiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
+        return side("antiJoin", key).antiJoin(other("antiJoin", other).side("antiJoin", otherKey));
+    }
+
+    /** These values under the keys of a join. */
+    private <K2> Dataset<K2, V> side(String verb, Function1<? super V, K2> key) {
+        Flow keyed = keyed(verb, key);
+        // For an int and a long, the compiler infers their common superclass, and accepts the program.
+        if (keyed.keyType().type() == Number.class) {
+            throw new IllegalPlan(verb + " needs keys of one type, and its functions return different kinds of numbers."
+                    + " Convert one of them, as in order -> (long) order.customer().");
+        }
+        return new RecordedDataset<>(keyed);
+    }
+
+    private Flow joined(String verb, JoinType type, Dataset<?, ?> other, Function2<?, ?, ?> result) {
+        Refusals.requireArgument(result, verb);
+        Flow that = other(verb, other).use();
+        return both(verb, that, action(verb, type, that, result), resultsOf(verb, result), result);
+    }
+
+    /** A join that chooses among these records. Of the others, only the keys travel. */
+    private Flow filtered(String verb, JoinType type, Dataset<?, ?> other) {
+        Flow that = other(verb, other).use();
+        Flow keys = that.mapValues(
+                verb,
+                that.types().withValues(() -> DataType.of(Void.class)),
+                null,
+                new Form.MapValue(value -> null),
+                (key, value, out) -> out.emit(key, null));
+        return both(verb, keys, action(verb, type, keys, (left, right) -> left), flow.types(), null);
+    }
+
+    private Action action(String verb, JoinType type, Flow that, Function2<?, ?, ?> result) {
+        common(verb, "keys", flow.types().keys(), that.types().keys());
+        return new Action.Join(
+                type,
+                flow.hashed(verb),
+                that.hashed(verb),
+                flow.valueType(),
+                that.valueType(),
+                (Function2<Object, Object, Object>) result,
+                false);
+    }
+
+    @Override
+    public Lookup<K, V> lookup() {
+        return flow.plan()
+                .lookup(use().then("lookup", new Action.Broadcast(flow.hashed("lookup")), flow.types())
+                        .step());
+    }
+
+    @Override
+    public <G> Grouped<G, V> groupBy(Function1<? super V, G> key) {
+        return new RecordedGroups<>("groupBy", new GroupSteps(keyed("groupBy", key), null, Grouping.NONE));
+    }
+
+    @Override
+    public Grouped<K, V> byKey() {
+        LastShuffle shared = last instanceof LastShuffle.ByKey ? last : null;
+        return new RecordedGroups<>("byKey", new GroupSteps(use().withSorted(false), shared, Grouping.NONE));
+    }
+
+    /** The groups for a choice without {@link #byKey}, which may go on describing the last shuffle. */
+    private Grouped<K, V> choosing() {
+        Flow records = use();
+        return new RecordedGroups<>(
+                "byKey",
+                last instanceof LastShuffle.OfGroups groups
+                        ? new GroupSteps(groups.input().replacing(records), null, groups.grouping())
+                        : new GroupSteps(records, last, Grouping.NONE));
+    }
+
+    @Override
+    public Grouped<K, V> groupBy(String... components) {
+        return choosing().groupBy(components);
+    }
+
+    @Override
+    public Dataset<K, V> fold(Combiner<V> fold) {
+        return choosing().fold(fold);
+    }
+
+    @Override
+    public Grouped<K, V> combine(Combiner<V> combiner) {
+        return choosing().combine(combiner);
+    }
+
+    @Override
+    public Grouped<K, V> partitionBy(Partitioner<K> partitioner) {
+        return choosing().partitionBy(partitioner);
+    }
+
+    @Override
+    public Grouped<K, V> reducers(int count) {
+        return choosing().reducers(count);
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type) {
+        return choosing().reduce(type);
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer) {
+        return choosing().reduce(reducer);
+    }
+
+    @Override
+    public Dataset<K, V> write(Destination<? super K, ? super V> sink) {
+        flow.plan().write(use("write", sink), sink, Optional.empty());
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory) {
+        Refusals.requireArgument(directory, "write");
+        flow.plan().write(use("write", sink), sink, Optional.of((Function1<Object, String>) directory));
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value) {
+        return writeByEach(sink, Arrays.asList(column), Arrays.asList(value));
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue) {
+        return writeByEach(sink, Arrays.asList(first, second), Arrays.asList(firstValue, secondValue));
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink,
+            String first,
+            Function1<? super V, ?> firstValue,
+            String second,
+            Function1<? super V, ?> secondValue,
+            String third,
+            Function1<? super V, ?> thirdValue) {
+        return writeByEach(
+                sink, Arrays.asList(first, second, third), Arrays.asList(firstValue, secondValue, thirdValue));
+    }
+
+    private Dataset<K, V> writeByEach(
+            Output<? super K, ? super V> sink, List<String> columns, List<Function1<? super V, ?>> functions) {
+        functions.forEach(function -> Refusals.requireArgument(function, "write"));
+        return write(sink, columns, record -> {
+            List<Object> values = new ArrayList<>(functions.size());
+            for (Function1<? super V, ?> function : functions) {
+                values.add(function.apply(record));
+            }
+            return values;
+        });
+    }
+
+    @Override
+    public Dataset<K, V> write(
+            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values) {
+        Refusals.requireArgument(columns, "write");
+        Refusals.requireArgument(values, "write");
+        Flow written = use("write", sink);
+        var directories = new ColumnDirectories(columns, (Function1<Object, List<?>>) values);
+        Output<?, ?> files = new Output<>(sink.path(), sink.format().withoutColumns(List.copyOf(columns)), sink.mode());
+        flow.plan().write(written, files, Optional.of(directories));
+        return this;
+    }
+}

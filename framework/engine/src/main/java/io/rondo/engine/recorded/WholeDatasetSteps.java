@@ -1,0 +1,155 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.api.Function2;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Decimals;
+import io.rondo.engine.data.codec.NullFirstCodec;
+import io.rondo.engine.data.codec.Orders;
+import io.rondo.engine.data.codec.Pair;
+import io.rondo.engine.recorded.aggregate.Top;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.StepTypes;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Records the steps over all records of a dataset. Each shuffles the records under another key, and restores them. */
+final class WholeDatasetSteps {
+    private static final DataType VOID = DataType.of(Void.class);
+
+    /** A larger limit of sorted records is taken from a real sort, which needs no memory for them. */
+    private static final int MAX_SELECTED = 1000;
+
+    private WholeDatasetSteps() {}
+
+    /** @param partitions 0 if the engine chooses their number */
+    static Flow distinct(Flow flow, int partitions) {
+        Codec<Object> keys = new NullFirstCodec<>(Codecs.key(flow.valueType()));
+        if (Decimals.occurIn(flow.valueType())) {
+            return distinctWithScales(flow, keys, partitions);
+        }
+        ShuffleFormat format = new ShuffleFormat(
+                keys,
+                Codecs.value(DataType.of(Long.class)),
+                Optional.of((left, right) -> left),
+                Optional.empty(),
+                false,
+                partitions);
+        return flow.mapKeys(
+                        "distinct",
+                        Flow.INTERNAL,
+                        null,
+                        new Form.ValueAsKey(),
+                        (key, value, out) -> out.emit(value, 0L))
+                .gather("distinct", format, Flow.INTERNAL)
+                .mapKeys(
+                        "distinct",
+                        StepTypes.of(VOID, flow.valueType()),
+                        null,
+                        new Form.KeyAsValue(),
+                        (value, zero, out) -> out.emit(null, value));
+    }
+
+    /**
+     * A key loses the scales of its decimals, so each value travels beside it. Of equal values, that with the smallest
+     * encoding stays, in whatever order they meet.
+     */
+    private static Flow distinctWithScales(Flow flow, Codec<Object> keys, int partitions) {
+        Codec<Object> values = Codecs.value(flow.valueType());
+        ShuffleFormat format = new ShuffleFormat(
+                keys,
+                Codecs.value(DataType.of(byte[].class)),
+                Optional.of((left, right) -> Arrays.compareUnsigned((byte[]) left, (byte[]) right) <= 0 ? left : right),
+                Optional.empty(),
+                false,
+                partitions);
+        return flow.mapKeys("distinct", Flow.INTERNAL, null, (key, value, out) -> out.emit(value, values.encode(value)))
+                .gather("distinct", format, Flow.INTERNAL)
+                .mapKeys(
+                        "distinct",
+                        StepTypes.of(VOID, flow.valueType()),
+                        null,
+                        (key, encoded, out) -> out.emit(null, values.decode((byte[]) encoded)));
+    }
+
+    /** @param partitions 0 if the engine chooses their number */
+    static Flow sortedBy(String verb, Flow flow, RecordOrder order, int partitions) {
+        Codec<Object> ranks = Orders.codec(order.type(), verb);
+        ShuffleFormat format = new ShuffleFormat(
+                order.descending() ? Orders.reversed(order.type()) : ranks,
+                flow.types().pairs(),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                partitions);
+        Function2<Object, Object, Object> rank = order.rank();
+        return flow.mapKeys(
+                        verb,
+                        Flow.INTERNAL,
+                        order.function(),
+                        (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
+                .gather(verb, format, Flow.INTERNAL)
+                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .withSorted(true);
+    }
+
+    /** The first records of an order. Each task keeps its own first ones in memory, and sends only these. */
+    static Flow first(String verb, Flow flow, int count, RecordOrder order) {
+        UnaryOperator<Object> keys = Copies.of(flow.keyType());
+        UnaryOperator<Object> values = Copies.of(flow.valueType());
+        Top top = new Top(
+                verb, count, order.type(), order.descending(), flow.types().pairs());
+        Action select = new Action.Each(
+                () -> top.selector(order.rank(), (key, value) -> new Pair(keys.apply(key), values.apply(value))),
+                Code.CHANGES_KEYS);
+        ShuffleFormat format = new ShuffleFormat(
+                Codecs.key(VOID), top.partials(), Optional.of(top::merge), Optional.empty(), false, 1);
+        return flow.then(verb, select, Flow.INTERNAL, order.function())
+                .gather(verb, format, Flow.INTERNAL)
+                .mapKeys(verb, Flow.INTERNAL, null, top::finish)
+                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .withSorted(true);
+    }
+
+    /**
+     * The first records as they are: those of the first task, then those of the second. That keeps the order of a
+     * sort, whose tasks have the ranges in turn.
+     *
+     * @param last the shuffle that the records come straight from; null if there is none
+     */
+    static Flow limit(Flow flow, LastShuffle last, int count) {
+        if (count > 0 && count <= MAX_SELECTED) {
+            if (last instanceof LastShuffle.ByOtherKey sort && sort.first() != null) {
+                return sort.first().apply(count);
+            }
+            if (last instanceof LastShuffle.ByKey sort
+                    && sort.grouping().totalOrder()
+                    && sort.grouping().combiner() == null
+                    && !Decimals.occurIn(flow.keyType())) { // only a shuffle gives these their shortest form
+                return first("limit", sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType()));
+            }
+        }
+        return inTurn("limit", flow, count);
+    }
+
+    /** Brings the first records together in one partition: those of the first task, then those of the second. */
+    static Flow inTurn(String verb, Flow flow, long count) {
+        ShuffleFormat format = new ShuffleFormat(
+                Codecs.key(DataType.of(Integer.class)),
+                flow.types().pairs(),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                1);
+        return flow.then(verb, new Action.Each(() -> Limit.packing(count), Code.CHANGES_KEYS), Flow.INTERNAL)
+                .gather(verb, format, Flow.INTERNAL)
+                .then(verb, new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types())
+                .withSorted(flow.sorted());
+    }
+}

@@ -1,0 +1,37 @@
+package io.rondo.engine.recorded.aggregate;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.engine.data.codec.DataType;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An {@link Aggregation} with one result for each group, taken apart so that its states can be held in columns.
+ *
+ * @param partial makes the aggregation's partial result of the parts' states, and does not keep the array
+ * @param result makes a group's result of its key and the parts' results, and does not keep the array; empty if it is
+ *     the result of the only part
+ */
+public record Columnar(
+        List<Part> parts, Function1<Object[], Object> partial, Optional<Function2<Object, Object[], Object>> result) {
+
+    /**
+     * One aggregate. Its functions run in a loop of their own for each combination of their classes, so they are
+     * quickest if they call no further function object.
+     *
+     * @param of the user's function of a value; results that are null are skipped
+     * @param start makes the state of one such result
+     * @param state an immutable type, best a box or a record of primitives
+     * @param finish makes the result of a state, which is null if all values were skipped
+     * @param type of the result
+     */
+    public record Part(
+            Function1<Object, Object> of,
+            Function1<Object, Object> start,
+            Combiner<Object> merge,
+            DataType state,
+            Function1<Object, Object> finish,
+            DataType type) {}
+}

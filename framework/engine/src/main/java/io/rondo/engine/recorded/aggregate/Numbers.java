@@ -1,0 +1,161 @@
+package io.rondo.engine.recorded.aggregate;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.nio.ByteBuffer;
+import java.nio.DoubleBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All numbers of a group, for an exact percentile. They are held in blocks, so that a large group needs neither one huge
+ * array nor copies of it.
+ */
+final class Numbers implements Accumulator {
+    private static final int BLOCK = 1 << 15;
+
+    private List<double[]> fullBlocks = List.of();
+    /** The last block, which grows to its full size. */
+    private double[] tail;
+
+    private int inTail;
+
+    private Numbers(double... numbers) {
+        this.tail = numbers;
+        this.inTail = numbers.length;
+    }
+
+    static Statistic percentile(double fraction) {
+        if (!(fraction >= 0 && fraction <= 1)) {
+            throw new IllegalPlan("percentile(…, " + fraction + "): give a fraction from 0 to 1, such as 0.95.");
+        }
+        return new Statistic(
+                one -> new Numbers(((Number) one).doubleValue()),
+                (left, right) -> ((Numbers) left).addAll((Numbers) right),
+                new ValueCodec<>("numbers", (state, out) -> ((Numbers) state).write(out), Numbers::read),
+                Optional.empty(),
+                state -> ((Numbers) state).at(fraction),
+                null,
+                DataType.of(Double.class));
+    }
+
+    private Numbers addAll(Numbers other) {
+        if (!other.fullBlocks.isEmpty()) {
+            other.fullBlocks.forEach(this::addFull);
+        }
+        for (int i = 0; i < other.inTail; i++) {
+            if (inTail == BLOCK) {
+                addFull(tail);
+                tail = new double[BLOCK];
+                inTail = 0;
+            } else if (inTail == tail.length) {
+                tail = Arrays.copyOf(tail, Math.min(BLOCK, 2 * inTail + 2));
+            }
+            tail[inTail++] = other.tail[i];
+        }
+        return this;
+    }
+
+    private void addFull(double[] block) {
+        if (fullBlocks.isEmpty()) {
+            fullBlocks = new ArrayList<>();
+        }
+        fullBlocks.add(block);
+    }
+
+    /** Interpolates between the two nearest numbers, as PostgreSQL does. NaN is the largest number. */
+    private double at(double fraction) {
+        fullBlocks.forEach(Arrays::sort);
+        Arrays.sort(tail, 0, inTail);
+        double rank = fraction * ((long) BLOCK * fullBlocks.size() + inTail - 1);
+        double below = withRank((long) Math.floor(rank));
+        double above = withRank((long) Math.ceil(rank));
+        if (below == above) {
+            return below;
+        }
+        double share = rank - Math.floor(rank);
+        double distance = above - below;
+        return Double.isInfinite(distance) ? (1 - share) * below + share * above : below + share * distance;
+    }
+
+    /**
+     * The number that would have this index if the sorted blocks were merged. It is the smallest double that more than
+     * {@code rank} numbers are at or below, which a bisection of all doubles finds in 64 rounds.
+     */
+    private double withRank(long rank) {
+        if (fullBlocks.isEmpty()) {
+            return tail[(int) rank];
+        }
+        long low = flipNegative(Double.doubleToLongBits(Double.NEGATIVE_INFINITY));
+        long high = Double.doubleToLongBits(Double.NaN);
+        while (low < high) {
+            long middle = low + ((high - low) >>> 1);
+            double bound = Double.longBitsToDouble(flipNegative(middle));
+            long count = countUpTo(bound, tail, inTail);
+            for (double[] block : fullBlocks) {
+                count += countUpTo(bound, block, BLOCK);
+            }
+            if (count > rank) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return Double.longBitsToDouble(flipNegative(low));
+    }
+
+    /** Turns the bits of doubles into longs that have their order, and back. */
+    private static long flipNegative(long bits) {
+        return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+    }
+
+    private static int countUpTo(double bound, double[] sorted, int length) {
+        int low = 0;
+        int high = length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Double.compare(sorted[middle], bound) > 0) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    @Override
+    public long memory() {
+        return OVERHEAD + Double.BYTES * ((long) BLOCK * fullBlocks.size() + tail.length);
+    }
+
+    private void write(ByteOutput out) {
+        fullBlocks.forEach(block -> write(block, BLOCK, out));
+        write(tail, inTail, out);
+    }
+
+    private static void write(double[] numbers, int count, ByteOutput out) {
+        int length = count * Double.BYTES;
+        out.ensure(length);
+        ByteBuffer.wrap(out.bytes, out.position, length).asDoubleBuffer().put(numbers, 0, count);
+        out.position += length;
+    }
+
+    private static Numbers read(ByteInput in) {
+        DoubleBuffer all =
+                ByteBuffer.wrap(in.bytes, in.position, in.remaining()).asDoubleBuffer();
+        in.position = in.limit;
+        Numbers numbers = new Numbers(new double[all.remaining() % BLOCK]);
+        all.get(numbers.tail);
+        while (all.hasRemaining()) {
+            double[] block = new double[BLOCK];
+            all.get(block);
+            numbers.addFull(block);
+        }
+        return numbers;
+    }
+}

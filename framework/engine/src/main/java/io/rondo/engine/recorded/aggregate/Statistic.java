@@ -1,0 +1,175 @@
+package io.rondo.engine.recorded.aggregate;
+
+import io.rondo.api.Aggregate;
+import io.rondo.api.Combiner;
+import io.rondo.api.Function1;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Orders;
+import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.data.codec.ValueCodec;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * How one {@link Aggregate} is computed. None of its functions is given null.
+ *
+ * <p>Where states are immutable, {@code start} and {@code merge} are inlined into the loop of a {@link Columnar.Part}.
+ * So each primitive type has lambdas of its own, and each allocates its result in one place, where the JIT compiler can
+ * remove it.
+ *
+ * @param start makes the state of a single value, which the aggregate's function has extracted
+ * @param immutableState the type of the states; empty if they are mutable
+ * @param ofNothing the result if all values were null
+ * @param type of the result
+ */
+record Statistic(
+        Function1<Object, Object> start,
+        Combiner<Object> merge,
+        Codec<Object> states,
+        Optional<DataType> immutableState,
+        Function1<Object, Object> finish,
+        Object ofNothing,
+        DataType type) {
+    static final Function1<Object, Object> SAME = value -> value;
+
+    private static final DataType LONG = DataType.of(Long.class);
+
+    static Statistic of(Aggregate<?, ?> aggregate) {
+        Function1<?, ?> of = aggregate.of();
+        List<Object> arguments = aggregate.arguments();
+        return switch (aggregate.kind()) {
+            case COUNT, COUNT_OF -> count();
+            case MIN -> min(ResultTypes.of(of, "min"));
+            case MAX -> max(ResultTypes.of(of, "max"));
+            case SUM -> Sums.of(ResultTypes.of(of, "sum").type());
+            case MEAN -> Means.asDouble(ResultTypes.declared(of));
+            case DECIMAL_MEAN -> Means.asDecimal(ResultTypes.declared(of), (Integer) arguments.get(0));
+            case DEVIATION -> Means.deviation();
+            case PERCENTILE -> Numbers.percentile((Double) arguments.get(0));
+            case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")));
+            case APPROXIMATE_DISTINCT -> approximateDistinct(Codecs.key(ResultTypes.of(of, "approximateDistinct")));
+            case FOLD -> fold(ResultTypes.of(of, "fold"), arguments);
+        };
+    }
+
+    /** One whose states are of an immutable class. */
+    static Statistic immutable(
+            Class<?> state,
+            Function1<Object, Object> start,
+            Combiner<Object> merge,
+            Function1<Object, Object> finish,
+            Class<?> result) {
+        DataType type = DataType.of(state);
+        return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, null, DataType.of(result));
+    }
+
+    /** @param state null if all values were null */
+    Object result(Object state) throws Exception {
+        return state == null ? ofNothing : finish.apply(state);
+    }
+
+    /** Only for immutable states. */
+    Columnar.Part part(Function1<Object, Object> of) {
+        return new Columnar.Part(of, start, merge, immutableState.orElseThrow(), this::result, type);
+    }
+
+    /** Unlike a Long, which may come from a cache, the JIT compiler can keep it in a register. */
+    record Count(long values) {}
+
+    static Statistic count() {
+        DataType state = DataType.of(Count.class);
+        return new Statistic(
+                any -> new Count(1),
+                (left, right) -> new Count(((Count) left).values + ((Count) right).values),
+                Codecs.value(state),
+                Optional.of(state),
+                count -> ((Count) count).values,
+                0L,
+                LONG);
+    }
+
+    private static Statistic min(DataType type) {
+        Comparator<Object> order = Orders.withScales(type, "min");
+        Combiner<Object> smaller;
+        if (type.type() == Long.class) {
+            smaller = (left, right) -> Math.min((Long) left, (Long) right);
+        } else if (type.type() == Integer.class) {
+            smaller = (left, right) -> Math.min((Integer) left, (Integer) right);
+        } else if (type.type() == Double.class) {
+            smaller = (left, right) -> smaller((Double) left, (Double) right);
+        } else if (type.type() == Float.class) {
+            smaller = (left, right) -> (float) smaller((Float) left, (Float) right);
+        } else if (type.type() == LocalDate.class) {
+            smaller = (left, right) -> ((LocalDate) right).isBefore((LocalDate) left) ? right : left;
+        } else {
+            smaller = (left, right) -> order.compare(right, left) < 0 ? right : left;
+        }
+        return ofValues(type, smaller, SAME, type);
+    }
+
+    /** In the order of keys NaN is the largest number, which Math.max respects and Math.min does not. */
+    private static double smaller(double left, double right) {
+        return Double.compare(right, left) < 0 ? right : left;
+    }
+
+    private static Statistic max(DataType type) {
+        Comparator<Object> order = Orders.withScales(type, "max");
+        Combiner<Object> larger;
+        if (type.type() == Long.class) {
+            larger = (left, right) -> Math.max((Long) left, (Long) right);
+        } else if (type.type() == Integer.class) {
+            larger = (left, right) -> Math.max((Integer) left, (Integer) right);
+        } else if (type.type() == Double.class) {
+            larger = (left, right) -> Math.max((Double) left, (Double) right);
+        } else if (type.type() == Float.class) {
+            larger = (left, right) -> Math.max((Float) left, (Float) right);
+        } else if (type.type() == LocalDate.class) {
+            larger = (left, right) -> ((LocalDate) right).isAfter((LocalDate) left) ? right : left;
+        } else {
+            larger = (left, right) -> order.compare(right, left) > 0 ? right : left;
+        }
+        return ofValues(type, larger, SAME, type);
+    }
+
+    /** @param functions the user's merge, and perhaps a finish */
+    @SuppressWarnings("unchecked")
+    private static Statistic fold(DataType state, List<Object> functions) {
+        Combiner<Object> merge = (Combiner<Object>) functions.get(0);
+        if (functions.size() == 1) {
+            return ofValues(state, merge, SAME, state);
+        }
+        Function1<Object, Object> finish = (Function1<Object, Object>) functions.get(1);
+        return ofValues(state, merge, finish, ResultTypes.of(finish, "fold"));
+    }
+
+    /** One whose states are the user's values. Mutable ones are copied, since user code may go on changing them. */
+    private static Statistic ofValues(
+            DataType state, Combiner<Object> merge, Function1<Object, Object> finish, DataType type) {
+        if (!Copies.needed(state)) {
+            return new Statistic(SAME, merge, Codecs.value(state), Optional.of(state), finish, null, type);
+        }
+        UnaryOperator<Object> copy = Copies.of(state);
+        Combiner<Object> owning = (left, right) -> {
+            Object merged = merge.combine(left, right);
+            return merged == left || merged == right ? merged : copy.apply(merged);
+        };
+        return new Statistic(copy::apply, owning, Codecs.value(state), Optional.empty(), finish, null, type);
+    }
+
+    private static Statistic approximateDistinct(Codec<Object> values) {
+        return new Statistic(
+                one -> DistinctCount.of(values.encode(one)),
+                (left, right) -> ((DistinctCount) left).merge((DistinctCount) right),
+                new ValueCodec<>("hashes", (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
+                Optional.empty(),
+                state -> ((DistinctCount) state).estimate(),
+                0L,
+                LONG);
+    }
+}

@@ -1,0 +1,170 @@
+package io.rondo.engine.recorded.aggregate;
+
+import io.rondo.api.Aggregate;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Delimited;
+import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Computes several aggregates in one pass. */
+public final class Statistics {
+    private final Column[] columns;
+    private final Optional<Function2<Object, Object[], Object>> result;
+
+    private record Column(
+            Aggregate.Kind kind, Function1<Object, Object> of, Statistic statistic, Delimited<Object> codec) {
+        @SuppressWarnings("unchecked")
+        static Column from(Aggregate<?, ?> aggregate) {
+            Statistic statistic = Statistic.of(aggregate);
+            return new Column(
+                    aggregate.kind(),
+                    (Function1<Object, Object>) aggregate.of(),
+                    statistic,
+                    new Delimited<>(statistic.states()));
+        }
+    }
+
+    /** A state for each aggregate; null while it has seen nothing but nulls. */
+    private static final class Row implements Accumulator {
+        /** The bytes of a box or a small record. */
+        private static final int SMALL_STATE = 32;
+
+        private final Object[] states;
+
+        Row(Object[] states) {
+            this.states = states;
+        }
+
+        @Override
+        public long memory() {
+            long bytes = 0;
+            for (Object state : states) {
+                bytes += state instanceof Accumulator growing ? growing.memory() : SMALL_STATE;
+            }
+            return bytes;
+        }
+    }
+
+    /**
+     * @param result as in {@link Columnar}
+     * @throws io.rondo.api.IllegalPlan if the results of a function cannot be aggregated so
+     */
+    public Statistics(List<Aggregate<?, ?>> aggregates, Optional<Function2<Object, Object[], Object>> result) {
+        this.columns = aggregates.stream().map(Column::from).toArray(Column[]::new);
+        this.result = result.map(this::withNaNForPrimitives);
+    }
+
+    /** The type of an aggregate's results. */
+    public static DataType typeOf(Aggregate<?, ?> aggregate) {
+        return Statistic.of(aggregate).type();
+    }
+
+    /**
+     * Released programs unbox a deviation, and expect NaN for a single number. Their functions cannot be told from
+     * those that expect null, except by failing on it.
+     */
+    private Function2<Object, Object[], Object> withNaNForPrimitives(Function2<Object, Object[], Object> function) {
+        if (Arrays.stream(columns).noneMatch(column -> column.kind == Aggregate.Kind.DEVIATION)) {
+            return function;
+        }
+        return (key, results) -> {
+            try {
+                return function.apply(key, results);
+            } catch (NullPointerException unboxed) {
+                Object[] numbers = results.clone();
+                for (int i = 0; i < numbers.length; i++) {
+                    if (numbers[i] == null && columns[i].kind == Aggregate.Kind.DEVIATION) {
+                        numbers[i] = Double.NaN;
+                    }
+                }
+                if (Arrays.equals(numbers, results)) {
+                    throw unboxed;
+                }
+                return function.apply(key, numbers);
+            }
+        };
+    }
+
+    public Aggregation aggregation() {
+        String name = Arrays.stream(columns)
+                .map(column -> column.kind + " " + column.statistic.states().name())
+                .collect(Collectors.joining(" ", "aggregate ", ""));
+        return new Aggregation(
+                this::start,
+                this::merge,
+                new ValueCodec<>(name, this::write, this::read),
+                (key, row, out) -> out.emit(key, finish(key, ((Row) row).states)),
+                columnar(),
+                Optional.of(Arrays.stream(columns).map(Column::of).toList()));
+    }
+
+    /** The result of no values, without a key. */
+    public Object ofNothing() throws Exception {
+        return finish(null, new Object[columns.length]);
+    }
+
+    private Optional<Columnar> columnar() {
+        if (Arrays.stream(columns)
+                .anyMatch(column -> column.statistic.immutableState().isEmpty())) {
+            return Optional.empty();
+        }
+        List<Columnar.Part> parts = Arrays.stream(columns)
+                .map(column -> column.statistic.part(column.of))
+                .toList();
+        return Optional.of(new Columnar(parts, states -> new Row(states.clone()), result));
+    }
+
+    private Object start(Object value) throws Exception {
+        Object[] states = new Object[columns.length];
+        for (int i = 0; i < states.length; i++) {
+            Object found = columns[i].of.apply(value);
+            states[i] = found == null ? null : columns[i].statistic.start().apply(found);
+        }
+        return new Row(states);
+    }
+
+    private Object merge(Object left, Object right) {
+        Object[] states = ((Row) left).states;
+        Object[] others = ((Row) right).states;
+        for (int i = 0; i < states.length; i++) {
+            if (states[i] == null) {
+                states[i] = others[i];
+            } else if (others[i] != null) {
+                states[i] = Objects.requireNonNull(
+                        columns[i].statistic.merge().combine(states[i], others[i]),
+                        "the function that merges the states of an aggregate returned null");
+            }
+        }
+        return left;
+    }
+
+    private Object finish(Object key, Object[] states) throws Exception {
+        Object[] results = new Object[columns.length];
+        for (int i = 0; i < results.length; i++) {
+            results[i] = columns[i].statistic.result(states[i]);
+        }
+        return result.isPresent() ? result.get().apply(key, results) : results[0];
+    }
+
+    private void write(Object row, ByteOutput out) {
+        for (int i = 0; i < columns.length; i++) {
+            columns[i].codec.write(((Row) row).states[i], out);
+        }
+    }
+
+    private Object read(ByteInput in) {
+        Object[] states = new Object[columns.length];
+        for (int i = 0; i < states.length; i++) {
+            states[i] = columns[i].codec.read(in);
+        }
+        return new Row(states);
+    }
+}

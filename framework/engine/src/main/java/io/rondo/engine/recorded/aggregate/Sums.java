@@ -1,0 +1,88 @@
+package io.rondo.engine.recorded.aggregate;
+
+import static io.rondo.engine.recorded.aggregate.Statistic.SAME;
+
+import io.rondo.api.IllegalPlan;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+
+/** Sums in the type of their numbers. The states are wider than that type, so that only the total must fit it. */
+final class Sums {
+    private Sums() {}
+
+    /** A whole number of 128 bits in two's complement. No sum of longs overflows it. */
+    record Wide(long high, long low) {
+        static Wide of(long number) {
+            return new Wide(number >> 63, number);
+        }
+
+        Wide plus(Wide other) {
+            return new Wide(high + other.high + carry(low, other.low), low + other.low);
+        }
+
+        /** 1 if the unsigned sum needs a 65th bit, else 0 (Hacker's Delight, 2-16). */
+        static long carry(long left, long right) {
+            return ((left & right) | ((left | right) & ~(left + right))) >>> 63;
+        }
+
+        boolean fitsLong() {
+            return high == low >> 63;
+        }
+
+        BigInteger toBigInteger() {
+            long signOfLow = low >> 63;
+            return BigInteger.valueOf(high - signOfLow).shiftLeft(Long.SIZE).add(BigInteger.valueOf(low));
+        }
+    }
+
+    static Statistic of(Class<?> type) {
+        if (type == Integer.class) {
+            return Statistic.immutable(
+                    Long.class,
+                    one -> ((Integer) one).longValue(),
+                    (left, right) -> Math.addExact((Long) left, (Long) right),
+                    sum -> toInt((Long) sum),
+                    type);
+        } else if (type == Long.class) {
+            return Statistic.immutable(
+                    Wide.class,
+                    one -> Wide.of((Long) one),
+                    (left, right) -> ((Wide) left).plus((Wide) right),
+                    sum -> toLong((Wide) sum),
+                    type);
+        } else if (type == Float.class) {
+            return Statistic.immutable(
+                    Double.class,
+                    one -> ((Float) one).doubleValue(),
+                    (left, right) -> (Double) left + (Double) right,
+                    sum -> ((Double) sum).floatValue(),
+                    type);
+        } else if (type == Double.class) {
+            return Statistic.immutable(type, SAME, (left, right) -> (Double) left + (Double) right, SAME, type);
+        } else if (type == BigInteger.class) {
+            return Statistic.immutable(
+                    type, SAME, (left, right) -> ((BigInteger) left).add((BigInteger) right), SAME, type);
+        } else if (type == BigDecimal.class) {
+            return Statistic.immutable(
+                    type, SAME, (left, right) -> ((BigDecimal) left).add((BigDecimal) right), SAME, type);
+        }
+        throw new IllegalPlan(
+                "sum cannot add values of " + type.getName() + ". Let its function return a long or a double.");
+    }
+
+    private static int toInt(long sum) {
+        if (sum != (int) sum) {
+            throw new ArithmeticException(
+                    "The sum " + sum + " does not fit an int. Let the function of sum return a long.");
+        }
+        return (int) sum;
+    }
+
+    private static long toLong(Wide sum) {
+        if (!sum.fitsLong()) {
+            throw new ArithmeticException("The sum " + sum.toBigInteger()
+                    + " does not fit a long. Let the function of sum return a BigInteger.");
+        }
+        return sum.low();
+    }
+}

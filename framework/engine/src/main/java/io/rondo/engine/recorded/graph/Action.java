@@ -1,0 +1,84 @@
+package io.rondo.engine.recorded.graph;
+
+import io.rondo.api.Function2;
+import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
+import io.rondo.engine.data.codec.DataType;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What a step does. */
+public sealed interface Action {
+    /** Whether its records may come from other tasks, and thus as copies. */
+    default boolean movesRecords() {
+        return this instanceof Gather || this instanceof Join || this instanceof Broadcast;
+    }
+
+    /** Who wrote a mapper or reducer, and what it does to keys. */
+    enum Code {
+        /** The engine's, around a function of the user; it emits the keys that it gets, in their order. */
+        KEEPS_KEYS,
+        /** The engine's, which emits other keys. */
+        CHANGES_KEYS,
+        /** The user's, which may emit anything, catch exceptions, and write to named outputs. */
+        USER
+    }
+
+    /** Reads one of the plan's inputs. */
+    record Read(int input) implements Action {}
+
+    /** Maps one record after the other. */
+    record Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code, Form form) implements Action {
+        public Each(Supplier<Mapper<Object, Object, Object, Object>> mapper, Code code) {
+            this(mapper, code, Form.OPAQUE);
+        }
+    }
+
+    /** Passes on the records of all its inputs. */
+    record Union() implements Action {}
+
+    /**
+     * Shuffles the records: partitions them, and sorts each partition by key.
+     *
+     * @param reducer empty if the records are passed on as they are
+     */
+    record Gather(ShuffleFormat format, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer, Code code)
+            implements Action {}
+
+    /**
+     * Joins two inputs.
+     *
+     * @param result the user's function of two values, or of two Iterables in a cogroup
+     * @param exchanged whether it takes the right side first
+     */
+    record Join(
+            JoinType type,
+            ShuffleFormat left,
+            ShuffleFormat right,
+            DataType leftType,
+            DataType rightType,
+            Function2<Object, Object, Object> result,
+            boolean exchanged)
+            implements Action {
+        /** The same join with its sides exchanged. */
+        public Join swapped() {
+            return new Join(type.swapped(), right, left, rightType, leftType, result, !exchanged);
+        }
+
+        /** Whether null keys meet: in a cogroup, whose keys make groups, and if the keys are Void, which all do. */
+        public boolean matchesNull() {
+            return type == JoinType.COGROUP || left.keys().fixedLength() == 0;
+        }
+
+        /** The user's function, taking the left side first. */
+        public Function2<Object, Object, Object> function() {
+            return exchanged ? (one, other) -> result.apply(other, one) : result;
+        }
+    }
+
+    /** Makes the table of a lookup. */
+    record Broadcast(ShuffleFormat format) implements Action {}
+
+    /** Writes to one of the plan's outputs. */
+    record Write(int output) implements Action {}
+}

@@ -1,0 +1,11 @@
+package io.rondo.engine.recorded.graph;
+
+/**
+ * A call of the API in the program's source. It is for display, and no part of a plan's fingerprint.
+ *
+ * @param verb the method's name, such as {@code filter}
+ * @param subject the name of the mapper's or reducer's class, or empty
+ * @param file such as {@code Sales.java}; empty if it is not known
+ * @param line 0 if it is not known
+ */
+public record Call(String verb, String subject, String file, int line) {}

@@ -1,0 +1,59 @@
+package io.rondo.engine.recorded.graph;
+
+import io.rondo.api.Input;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.Origin;
+import io.rondo.api.io.Source;
+import io.rondo.engine.recorded.reject.TappedInput;
+import io.rondo.plan.format.Configurable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a step reads.
+ *
+ * @param origin an {@link Input} or a {@link Source}
+ * @param tapped where its bad rows go; empty unless a step of the plan reads files
+ */
+public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped) {
+    public InputPlan(Origin<K, V> origin) {
+        this(origin, Optional.empty());
+    }
+
+    /** Files as a job with these settings reads them. */
+    public static <K, V> Input<K, V> configured(Input<K, V> input, Map<String, String> settings) {
+        return input.format() instanceof Configurable<K, V> format
+                ? new Input<>(
+                        input.paths(),
+                        format.configured(settings),
+                        input.keyType(),
+                        input.valueType(),
+                        input.compression(),
+                        input.position())
+                : input;
+    }
+
+    /** Empty if it reads a source. */
+    public Optional<Input<K, V>> files() {
+        return origin instanceof Input<K, V> files ? Optional.of(files) : Optional.empty();
+    }
+
+    /** Empty if it reads files. */
+    public Optional<Source<K, V, ?>> source() {
+        return origin instanceof Source<K, V, ?> source ? Optional.of(source) : Optional.empty();
+    }
+
+    /** The paths of its files; none if it reads a source. */
+    public List<String> paths() {
+        return files().map(Input::paths).orElse(List.of());
+    }
+
+    /** The same input with views of bytes as records, if its format has them. */
+    @SuppressWarnings("unchecked")
+    public Optional<InputPlan<?, ?>> asViews() {
+        return files().flatMap(files -> files.format().asViews())
+                .map(views -> new InputPlan<>(
+                        new Input<>(paths(), (InputFormat<Object, Object>) views, Object.class, Object.class)));
+    }
+}

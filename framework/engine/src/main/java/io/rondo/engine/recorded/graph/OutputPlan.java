@@ -1,0 +1,37 @@
+package io.rondo.engine.recorded.graph;
+
+import io.rondo.api.Function1;
+import io.rondo.api.Output;
+import io.rondo.api.io.Destination;
+import io.rondo.api.io.Sink;
+import java.util.Optional;
+
+/**
+ * An output of a job.
+ *
+ * @param main whether a step writes to it; mappers and reducers write to the others by name
+ * @param destination an {@link Output} or a {@link Sink}
+ * @param directory names the directory of each value within the output
+ */
+public record OutputPlan<K, V>(
+        String name,
+        boolean main,
+        Destination<K, V> destination,
+        StepTypes types,
+        Optional<Function1<Object, String>> directory) {
+    /** The exception for user code that asks for an output that the plan does not name. */
+    public static IllegalArgumentException unknown(String name) {
+        return new IllegalArgumentException(
+                "the plan has no output named " + name + ": add plan.output(\"" + name + "\", …) to define");
+    }
+
+    /** Empty if it goes to a sink. */
+    public Optional<Output<K, V>> files() {
+        return destination instanceof Output<K, V> files ? Optional.of(files) : Optional.empty();
+    }
+
+    /** Empty if it goes to files. */
+    public Optional<Sink<K, V>> sink() {
+        return destination instanceof Sink<K, V> sink ? Optional.of(sink) : Optional.empty();
+    }
+}

@@ -1,0 +1,31 @@
+package io.rondo.engine.recorded.graph;
+
+import java.util.List;
+
+/**
+ * A step of a plan. One method of the API may make several: {@code count} maps each value to 1, and gathers with a
+ * fold.
+ *
+ * @param id its place in the plan, the same on every machine
+ * @param verb the name of the API's method that made it, such as {@code filter}
+ * @param inputs the steps whose records it takes
+ * @param lookups the {@link Action.Broadcast} steps whose tables its functions may ask
+ * @param types of the records that it leaves
+ * @param functions the user's objects that it calls, or the class of its mapper or reducer
+ * @param calls those that it carries out, in the program's order; none in the plan of a task
+ */
+public record Step(
+        int id,
+        String verb,
+        List<Integer> inputs,
+        List<Integer> lookups,
+        Action action,
+        StepTypes types,
+        List<Object> functions,
+        List<Call> calls) {
+    /** Its name in a message, such as {@code filter at Sales.java:12}. */
+    public String shown() {
+        Call call = calls.isEmpty() ? null : calls.get(calls.size() - 1);
+        return call == null || call.line() == 0 ? verb : call.verb() + " at " + call.file() + ":" + call.line();
+    }
+}

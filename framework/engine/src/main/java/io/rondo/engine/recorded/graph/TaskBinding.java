@@ -1,0 +1,85 @@
+package io.rondo.engine.recorded.graph;
+
+import io.rondo.api.Counter;
+import io.rondo.api.Lookup;
+import io.rondo.api.TaskContext;
+import io.rondo.engine.data.shuffle.BroadcastTable;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
+public final class TaskBinding {
+    private final Map<Integer, BroadcastTable.Reader> tables = new HashMap<>();
+    private TaskContext context;
+    private Thread thread;
+    private boolean used;
+
+    /** Whether the program has counters or lookups, so that its functions can run only on a task's thread. */
+    public boolean used() {
+        return used;
+    }
+
+    /** Called on the task's thread before any function of the program. */
+    public void bind(TaskContext task) {
+        context = task;
+        thread = Thread.currentThread();
+    }
+
+    /** Gives the lookup of a step its table. */
+    public void bind(int step, BroadcastTable.Reader table) {
+        tables.put(step, table);
+    }
+
+    /** A counter that counts in the bound task. */
+    public Counter counter(String group, String name) {
+        used = true;
+        return new BoundCounter(group, name);
+    }
+
+    /** The lookup that asks the table of a step. */
+    @SuppressWarnings("unchecked")
+    public <K, V> Lookup<K, V> lookup(int step) {
+        used = true;
+        return key -> {
+            BroadcastTable.Reader table = tables.get(step);
+            if (table == null || Thread.currentThread() != thread) {
+                throw new IllegalStateException("A lookup can be asked only within a later step, on the task's thread."
+                        + " Let the step's lambda capture it, or give it to the mapper's constructor.");
+            }
+            return (V) table.get(key);
+        };
+    }
+
+    private final class BoundCounter implements Counter {
+        private final String group;
+        private final String name;
+        private Counter counter;
+
+        BoundCounter(String group, String name) {
+            this.group = group;
+            this.name = name;
+        }
+
+        private Counter counter() {
+            if (counter == null) {
+                if (context == null) {
+                    throw new IllegalStateException(
+                            "The counter " + name + " counts only within a step, since define runs"
+                                    + " before any record is read. The job's result has its sum.");
+                }
+                counter = context.counter(group, name);
+            }
+            return counter;
+        }
+
+        @Override
+        public void add(long amount) {
+            counter().add(amount);
+        }
+
+        @Override
+        public long value() {
+            return counter().value();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.rondo.engine.recorded.reject;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.RecordReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Follows an attempt through the slices of one input, for the taps of its reader and of the functions after it. */
+public final class TappedInput {
+    private final List<RejectTap> ofFunctions = new ArrayList<>();
+
+    /** Null if a bad row fails the job. */
+    private RejectTap ofReader;
+
+    /** Null while no slice is read. */
+    private FileSlice slice;
+
+    /** Null if the slice has another kind of reader, whose records are counted as its lines. */
+    private RejectingReader rows;
+
+    private long records;
+
+    public void tapReader(RejectTap tap) {
+        ofReader = tap;
+    }
+
+    public boolean isReaderTapped() {
+        return ofReader != null;
+    }
+
+    /** Adds the tap of a function that gets each record while it is the reader's current one, with its key. */
+    public void tapFunction(RejectTap tap) {
+        ofFunctions.add(tap);
+    }
+
+    /** Goes on to a slice, and returns the reader to use for it. */
+    public <K, V> RecordReader<K, V> begin(FileSlice next, RecordReader<K, V> reader) {
+        slice = next;
+        records = 0;
+        rows = reader instanceof RejectingReader rejecting ? rejecting : null;
+        if (rows == null) {
+            return ofFunctions.isEmpty() ? reader : new Counted<>(reader);
+        } else if (ofReader == null) {
+            rows.adviseRejects();
+        } else {
+            rows.setAside((key, line, text, column, reason) ->
+                    ofReader.add(next.uri(), next.start(), key, new Entry(line, 0, text, column, reason)));
+        }
+        return reader;
+    }
+
+    /** Says that all of the slice has been read. */
+    public void end() {
+        if (ofReader != null) {
+            ofReader.end(slice.uri(), slice.start(), rows.lines(), rows.rows());
+        }
+        for (RejectTap tap : ofFunctions) {
+            tap.end(slice.uri(), slice.start(), rows == null ? records : rows.lines(), 0);
+        }
+        slice = null;
+    }
+
+    /** False in a task that gets the records from a shuffle, where they were held for a lookup. */
+    boolean isReading() {
+        return slice != null;
+    }
+
+    /** Rejects the current record, with its text in the file if the reader has that. */
+    void reject(RejectTap tap, Object key, String asText, String reason) {
+        long position = rows == null ? records : (Long) key;
+        long line = rows == null ? records : rows.lineOf(position);
+        String text = rows == null ? null : rows.textOf(position);
+        tap.add(slice.uri(), slice.start(), position, new Entry(line, 0, text == null ? asText : text, null, reason));
+    }
+
+    private final class Counted<K, V> implements RecordReader<K, V> {
+        private final RecordReader<K, V> reader;
+
+        Counted(RecordReader<K, V> reader) {
+            this.reader = reader;
+        }
+
+        @Override
+        public boolean next() throws Exception {
+            boolean more = reader.next();
+            records += more ? 1 : 0;
+            return more;
+        }
+
+        @Override
+        public K key() {
+            return reader.key();
+        }
+
+        @Override
+        public V value() {
+            return reader.value();
+        }
+
+        @Override
+        public long offset() {
+            return reader.offset();
+        }
+
+        @Override
+        public void close() throws IOException {
+            reader.close();
+        }
+    }
+}

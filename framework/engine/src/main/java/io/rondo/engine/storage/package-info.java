@@ -1,2 +1,0 @@
-/** Files of this machine as inputs and outputs of jobs. */
-package io.rondo.engine.storage;

@@ -1,2 +1,0 @@
-/** Counts, sums, rankings and other aggregates, as partial results that can be merged before and after a shuffle. */
-package io.rondo.plan.aggregate;

@@ -1,2 +1,0 @@
-/** Reads the bytecode of users' classes, and tells what the methods of a record do. */
-package io.rondo.plan.bytecode;

@@ -1,5 +1,0 @@
-/**
- * Encodes keys and values for the shuffle. The order of the bytes equals the order of the values. Start with {@link
- * io.rondo.plan.codec.Codec}.
- */
-package io.rondo.plan.codec;

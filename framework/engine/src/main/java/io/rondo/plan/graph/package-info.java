@@ -1,5 +1,0 @@
-/**
- * A defined program: a graph of steps that names no engine and knows no sizes. Start with
- * {@link io.rondo.plan.graph.JobPlan}.
- */
-package io.rondo.plan.graph;

@@ -1,5 +1,0 @@
-/**
- * The steps of a task as they work on batches of columns. {@link io.rondo.plan.operator.BatchPipeline} connects them
- * with each other, and with the steps that take single records.
- */
-package io.rondo.plan.operator;

@@ -1,2 +1,0 @@
-/** How encoded records are partitioned, grouped and looked up, the same in every engine. */
-package io.rondo.plan.shuffle;

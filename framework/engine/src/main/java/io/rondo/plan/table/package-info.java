@@ -1,2 +1,0 @@
-/** The hash tables of folds and joins, which hold keys and values as columns, and the bytes in which these travel. */
-package io.rondo.plan.table;

@@ -1,0 +1,96 @@
+package io.rondo.engine.data.shuffle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BroadcastTableTest {
+    private final Codec<Object> strings = Codecs.key(DataType.of(String.class));
+    private final BroadcastTable.Builder builder = new BroadcastTable.Builder();
+
+    @Test
+    void anEmptyTableHasNoKey() {
+        assertEquals(List.of(), values(builder.build(), ""));
+    }
+
+    @Test
+    void aKeyHasAllItsValuesWithTheLastFirst() {
+        for (int i = 0; i < 30_000; i++) {
+            add("key " + i % 10_000, "" + i);
+        }
+        BroadcastTable table = builder.build();
+        for (int i = 0; i < 10_000; i++) {
+            assertEquals(List.of("" + (i + 20_000), "" + (i + 10_000), "" + i), values(table, "key " + i));
+        }
+        assertEquals("key 0", strings.decode(table.repeatedKey().orElseThrow()));
+    }
+
+    @Test
+    void keysOfOneHashAreToldApart() {
+        List<String> keys = collidingKeys();
+        keys.forEach(key -> add(key, key));
+        BroadcastTable table = builder.build();
+        keys.forEach(key -> assertEquals(List.of(key), values(table, key)));
+        assertTrue(table.repeatedKey().isEmpty());
+    }
+
+    @Test
+    void aKeyIsNotFoundByItsHashAlone() {
+        List<String> keys = collidingKeys();
+        add(keys.get(0), "value");
+        assertEquals(List.of(), values(builder.build(), keys.get(1)));
+    }
+
+    @Test
+    void theValueOfNoKeyIsSharedOnlyIfItCannotChange() {
+        builder.add(bytes(""), 0, bytes("total"), 0, 5);
+        BroadcastTable table = builder.build();
+        Codec<Object> noKeys = Codecs.key(DataType.of(Void.class));
+        BroadcastTable.Reader texts = table.reader(noKeys, strings);
+        assertEquals("total", texts.get(null));
+        assertSame(texts.get(null), texts.get(null));
+        BroadcastTable.Reader arrays = table.reader(noKeys, Codecs.value(DataType.of(byte[].class)));
+        assertNotSame(arrays.get(null), arrays.get(null));
+    }
+
+    private static List<String> collidingKeys() {
+        Map<Integer, String> seen = new HashMap<>();
+        for (int i = 0; ; i++) {
+            String key = "" + i;
+            String other = seen.put((int) TableHash.of(bytes(key), 0, key.length()), key);
+            if (other != null) {
+                return List.of(other, key);
+            }
+        }
+    }
+
+    private void add(String key, String value) {
+        builder.add(bytes(key), key.length(), bytes(value), 0, value.length());
+    }
+
+    /** Other bytes follow, as in a segment. */
+    private static byte[] bytes(String text) {
+        return (text + "#".repeat(16)).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private List<Object> values(BroadcastTable table, String key) {
+        BroadcastTable.Reader reader = table.reader(strings, strings);
+        assertEquals(reader.find(key), reader.moveTo(reader.findAll(new Object[] {key}, 1)[0]));
+        List<Object> values = new ArrayList<>();
+        while (reader.hasNext()) {
+            values.add(reader.next());
+        }
+        return values;
+    }
+}

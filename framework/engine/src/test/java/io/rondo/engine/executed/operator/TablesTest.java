@@ -1,0 +1,334 @@
+package io.rondo.engine.executed.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function2;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.KeyFilter;
+import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JoinType;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Folds and joins give what maps and nested loops give, however little memory their tables have. */
+class TablesTest {
+    private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
+    private static final Shuffle SHUFFLE = new Shuffle(0, 0, null, 1, List.of(), -1, 2);
+    private static final long ROOMY = 1 << 30;
+
+    record Compound(String text, Integer number) {}
+
+    record Numbers(int sparse, long other) {}
+
+    record Row(Object key, Object value) {}
+
+    /** Keys of one type, by their numbers. */
+    private record Keys(Class<?> type, IntFunction<Object> of) {
+        Layout withValues(Class<?> values) {
+            return new Layout(Shape.of(type), Shape.of(values));
+        }
+    }
+
+    private static final List<Keys> KEYS = List.of(
+            new Keys(Long.class, n -> n - 50L),
+            new Keys(Long.class, n -> n * 0x9E3779B97F4A7C15L),
+            new Keys(
+                    String.class,
+                    n -> Integer.toBinaryString(n).replace("0", "Aa").replace("1", "BB")),
+            new Keys(Numbers.class, n -> new Numbers(n / 2 * 10, n % 2)),
+            new Keys(Compound.class, n -> new Compound(n % 3 == 0 ? null : "t" + n % 3, n < 3 ? null : n / 3)));
+
+    @TempDir
+    Path scratch;
+
+    private final Random random = new Random(SEED);
+    private final Host host = new Host();
+
+    @AfterEach
+    void filesAreGone() {
+        assertEquals(List.of(), List.of(scratch.toFile().list()));
+    }
+
+    /** Some keys are null, and one is frequent. */
+    private List<Row> rows(Keys keys, int count, int different, double frequent) {
+        List<Row> rows = new ArrayList<>();
+        for (long i = 0; i < count; i++) {
+            Object key = keys.of.apply(random.nextDouble() < frequent ? 7 : random.nextInt(different));
+            rows.add(new Row(random.nextInt(200) == 0 ? null : key, i));
+        }
+        return rows;
+    }
+
+    private void feed(List<Row> rows, Layout layout, BatchSink sink) {
+        Collector collector = new Collector(layout, host, sink);
+        Emitter<Object, Object> out = collector.emitter();
+        rows.forEach(row -> out.emit(row.key, row.value));
+        collector.flush();
+    }
+
+    private BatchSink into(List<Row> rows, Layout layout) {
+        return new NarrowSteps(host.cursor()).into(layout, (key, value) -> rows.add(new Row(key, value)));
+    }
+
+    private static Map<Row, Long> counted(List<Row> rows) {
+        return rows.stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
+    }
+
+    @Test
+    void fewLargeResultsWaitForTheNextStep() {
+        Layout layout = KEYS.get(0).withValues(Long.class);
+        List<Integer> waiting = new ArrayList<>();
+        BatchSink large = new NarrowSteps(host.cursor())
+                .map(
+                        n -> "x".repeat(1 << 20),
+                        layout.values(),
+                        Shape.of(String.class),
+                        batch -> waiting.add(batch.count()));
+        feed(rows(KEYS.get(0), 100, 100, 0), layout, large);
+        assertEquals(100, waiting.stream().mapToInt(count -> count).sum());
+        assertEquals(3, waiting.stream().mapToInt(count -> count).max().orElseThrow());
+    }
+
+    @Test
+    void aFoldSpillsAndRepeatsItsOrder() throws Exception {
+        for (Keys keys : KEYS) {
+            List<Row> rows = rows(keys, 5000, keys.type == String.class ? 300 : 3000, 0.1);
+            Map<Object, Long> sums = new HashMap<>();
+            rows.forEach(row -> sums.merge(row.key, (Long) row.value, Long::sum));
+            List<Row> expected = new ArrayList<>();
+            sums.forEach((key, sum) -> expected.add(new Row(key, sum)));
+            host.spills = 0;
+            assertEquals(counted(expected), counted(folded(keys, rows, ROOMY)), "seed " + SEED);
+            assertEquals(0, host.spills);
+            List<Row> spilled = folded(keys, rows, 4000);
+            assertTrue(host.spills > 0);
+            assertEquals(counted(expected), counted(spilled), "seed " + SEED);
+            assertEquals(spilled, folded(keys, rows, 4000));
+            assertEquals(expected.size(), host.groups);
+        }
+    }
+
+    @Test
+    void aFoldOfManyKeysGoesOnWithoutSearching() throws Exception {
+        List<Row> rows = new ArrayList<>();
+        for (long i = 0; i < 140_000; i++) {
+            rows.add(new Row(i % 70_000, 1L));
+        }
+        List<Row> sums = folded(KEYS.get(0), rows, ROOMY);
+        assertEquals(140_000, host.records);
+        assertEquals(70_000, sums.stream().filter(row -> row.value.equals(2L)).count());
+    }
+
+    private List<Row> folded(Keys keys, List<Row> rows, long maxBytes) throws Exception {
+        DataType type = DataType.of(Long.class);
+        Columnar.Part sum = new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, type, v -> v, type);
+        Layout layout = keys.withValues(Long.class);
+        Layouts.Fold fold = new Layouts.Fold(
+                layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
+        Sent sent = new Sent();
+        FoldSender sender = new FoldSender(fold, maxBytes, host, SHUFFLE, sent);
+        feed(rows, layout, sender);
+        sender.finish();
+        List<Row> results = new ArrayList<>();
+        sent.giveTo(new FoldReceiver(fold, maxBytes, host, into(results, layout)));
+        return results;
+    }
+
+    @Test
+    void joinsSpillAndTakeAFrequentKeyInPieces() throws Exception {
+        for (Keys keys : KEYS) {
+            List<Row> left = rows(keys, 300, 250, 0.01);
+            List<Row> right = rows(keys, 900, 200, 0.6);
+            for (JoinType type : List.of(JoinType.INNER, JoinType.LEFT, JoinType.SEMI, JoinType.ANTI)) {
+                Map<Row, Long> expected = counted(byNestedLoops(type, left, right));
+                assertEquals(expected, counted(joined(type, keys, left, right, ROOMY)), type + ", seed " + SEED);
+                host.spills = 0;
+                assertEquals(expected, counted(joined(type, keys, left, right, 3000)), type + ", seed " + SEED);
+                assertTrue(host.spills > 0);
+            }
+        }
+    }
+
+    private static Object result(Object left, Object right) {
+        return (Long) left * 10_000 + (right == null ? 9999 : (Long) right);
+    }
+
+    private static List<Row> byNestedLoops(JoinType type, List<Row> left, List<Row> right) {
+        List<Row> results = new ArrayList<>();
+        for (Row row : left) {
+            List<Row> partners = right.stream()
+                    .filter(other -> row.key != null && row.key.equals(other.key))
+                    .toList();
+            if (!type.filters()) {
+                partners.forEach(other -> results.add(new Row(row.key, result(row.value, other.value))));
+            }
+            if (partners.isEmpty() ? type.keepsLeft() : type == JoinType.SEMI) {
+                results.add(type.filters() ? row : new Row(row.key, result(row.value, null)));
+            }
+        }
+        return results;
+    }
+
+    private List<Row> joined(JoinType type, Keys keys, List<Row> left, List<Row> right, long maxBytes)
+            throws Exception {
+        Layout layout = keys.withValues(Long.class);
+        Sent rightSide = sent(right, layout, Optional.of(keysOf(left, layout)));
+        Function2<Object, Object, Object> function = TablesTest::result;
+        Action.Join join = new Action.Join(type, null, null, null, null, function, false);
+        List<Row> results = new ArrayList<>();
+        sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)))
+                .giveTo(new BucketJoin(
+                        join,
+                        new Layouts.Join(layout, layout, layout),
+                        maxBytes,
+                        host,
+                        rightSide,
+                        into(results, layout)));
+        return results;
+    }
+
+    @Test
+    void theKeysOfOneSideLetFewOtherRowsPass() throws Exception {
+        for (Keys keys : List.of(KEYS.get(0), KEYS.get(1), KEYS.get(3), KEYS.get(4))) {
+            Layout layout = keys.withValues(Long.class);
+            List<Row> all = new ArrayList<>();
+            for (int n = 0; n < 6000; n++) {
+                all.add(new Row(keys.of.apply(n), 0L));
+            }
+            Sent passed = sent(all, layout, Optional.of(keysOf(all.subList(0, 600), layout)));
+            int rows = passed.chunks().stream().mapToInt(Chunks::rowsOf).sum();
+            assertTrue(rows >= 600 && rows < 700, rows + " rows of " + keys.type);
+        }
+    }
+
+    private KeyFilter keysOf(List<Row> rows, Layout layout) throws Exception {
+        KeyFilter.Builder filter = new KeyFilter.Builder(layout.keys());
+        sent(rows, layout, Optional.empty()).chunks().forEach(filter::add);
+        return filter.build();
+    }
+
+    /** From several tasks, so that a bucket has several chunks. */
+    private Sent sent(List<Row> rows, Layout layout, Optional<KeyFilter> filter) throws Exception {
+        Sent sent = new Sent();
+        for (int from = 0; from < rows.size(); from += 300) {
+            JoinSender sender = new JoinSender(layout, false, filter, host, SHUFFLE, sent);
+            feed(rows.subList(from, from + 300), layout, sender);
+            sender.finish();
+        }
+        return sent;
+    }
+
+    /** A partition in memory. */
+    private static final class Sent implements Emitter<Object, Object>, Groups<ByteView, ByteView> {
+        private final Map<Integer, List<ByteView>> buckets = new TreeMap<>();
+        private Iterator<Integer> unread;
+        private int bucket;
+
+        @Override
+        public void emit(Object key, Object chunk) {
+            buckets.computeIfAbsent((Integer) key, k -> new ArrayList<>()).add(new ByteView(((ByteView) chunk).copy()));
+        }
+
+        List<ByteView> chunks() {
+            return buckets.values().stream().flatMap(List::stream).toList();
+        }
+
+        void giveTo(ChunkReceiver receiver) throws Exception {
+            try (receiver) {
+                buckets.forEach((number, chunks) -> chunks.forEach(chunk -> receiver.emit(number, chunk)));
+                receiver.finish();
+            }
+        }
+
+        @Override
+        public boolean nextGroup() {
+            unread = unread == null ? buckets.keySet().iterator() : unread;
+            bucket = unread.hasNext() ? unread.next() : -1;
+            return bucket >= 0;
+        }
+
+        @Override
+        public ByteView key() {
+            return new ByteView(Codecs.key(Integer.class).encode(bucket));
+        }
+
+        @Override
+        public Iterable<ByteView> values() {
+            return buckets.get(bucket);
+        }
+    }
+
+    private final class Host implements BatchHost {
+        private final Cursor cursor = new Cursor(new KeyOrigins(Shape.NOTHING));
+        int spills;
+        long records;
+        long groups;
+
+        @Override
+        public Cursor cursor() {
+            return cursor;
+        }
+
+        @Override
+        public void failed() {}
+
+        @Override
+        public void progress() {}
+
+        @Override
+        public Path scratch() {
+            return scratch;
+        }
+
+        @Override
+        public void spilled(long bytes) {
+            spills++;
+        }
+
+        @Override
+        public void reserve(long bytes) {}
+
+        @Override
+        public void readAll(Shuffle shuffle, Visitor visitor) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public <T> T shared(int operator, Class<T> type, Load<T> load) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void sent(Shuffle shuffle, long offered, long travelling) {}
+
+        @Override
+        public void received(long allRecords, long allGroups) {
+            records = allRecords;
+            groups = allGroups;
+        }
+    }
+}

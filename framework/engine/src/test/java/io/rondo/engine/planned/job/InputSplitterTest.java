@@ -1,0 +1,163 @@
+package io.rondo.engine.planned.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.Plans;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how files are packed into splits. */
+class InputSplitterTest {
+    /** A directory of files of one block each. */
+    private static final class Folder implements Storage {
+        private final List<FileSlice> files = new ArrayList<>();
+
+        void add(String name, long length, String... hosts) {
+            files.add(new FileSlice("memory:/in/" + name, "", 0, length, length, List.of(hosts)));
+        }
+
+        @Override
+        public String scheme() {
+            return "memory";
+        }
+
+        @Override
+        public Optional<Entry> stat(String uri) {
+            return Optional.of(new Entry(uri, true, 0, ""));
+        }
+
+        @Override
+        public List<Entry> list(String uri) {
+            return files.stream()
+                    .map(file -> new Entry(file.uri(), false, file.length(), ""))
+                    .toList();
+        }
+
+        @Override
+        public List<FileSlice> blocks(Entry entry) {
+            return files.stream().filter(file -> file.uri().equals(entry.uri())).toList();
+        }
+
+        @Override
+        public InputFile open(FileSlice slice) {
+            throw new AssertionError("small files are not opened to cut them: " + slice.uri());
+        }
+    }
+
+    /** The names of the files in each split. */
+    private static List<List<String>> split(Folder directory, long splitBytes) {
+        Program program = (plan, args) -> plan.read(Text.lines("memory:/in")).write(Text.table("memory:/out"));
+        List<InputSplit> splits =
+                new InputSplitter(uri -> directory, splitBytes).split(Plans.define(program, List.of()), path -> path);
+        return splits.stream()
+                .map(split -> split.slices().stream()
+                        .map(slice -> slice.uri().substring("memory:/in/".length()))
+                        .toList())
+                .toList();
+    }
+
+    @Test
+    void smallFilesOnTheSameHostArePackedTogether() {
+        Folder directory = new Folder();
+        directory.add("a", 10, "one");
+        directory.add("b", 10, "two");
+        directory.add("c", 10, "one");
+        directory.add("d", 10, "two");
+        directory.add("e", 10, "two");
+        assertEquals(List.of(List.of("a", "c"), List.of("b", "d"), List.of("e")), split(directory, 20));
+    }
+
+    @Test
+    void aBlockIsCutAtTheSplitSizeUnlessItsFirstBytesShowACompression(@TempDir Path directory) throws IOException {
+        byte[] bytes = new byte[25_000];
+        Path plain = Files.write(directory.resolve("plain"), bytes);
+        assertEquals(List.of(10_000L, 10_000L, 5_000L), lengths(plain, 10_000));
+        assertEquals(List.of(8_192L, 8_192L, 8_192L, 424L), lengths(plain, 1));
+
+        Path packed = directory.resolve("packed");
+        new Random(1).nextBytes(bytes);
+        try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write(bytes);
+        }
+        assertEquals(List.of(Files.size(packed)), lengths(packed, 10_000));
+    }
+
+    @Test
+    void theProgramOrElseTheSettingNamesTheCompressionOfEachSlice(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("plain.gz"), new byte[25_000]);
+        Input<Long, String> lines = Text.lines(file.toUri().toString());
+        assertEquals(List.of("auto"), compressions(lines, "auto"));
+        assertEquals(List.of("none", "none", "none"), compressions(lines, "none"));
+        assertEquals(List.of("none", "none", "none"), compressions(lines.compressed("none"), "gzip"));
+        assertThrows(IllegalArgumentException.class, () -> lines.compressed("zip"));
+        assertThrows(IllegalPlan.class, () -> lines.compressed("none").compressed("gzip"));
+    }
+
+    private static List<String> compressions(Input<?, ?> input, String setting) {
+        Program program = (plan, args) -> plan.read(input).write(Text.table("out"));
+        var splitter = new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting));
+        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+                .flatMap(split -> split.slices().stream())
+                .map(slice -> slice.compression().orElse("auto"))
+                .toList();
+    }
+
+    private static List<Long> lengths(Path file, long splitBytes) {
+        Program program =
+                (plan, args) -> plan.read(Text.lines(file.toUri().toString())).write(Text.table("out"));
+        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes);
+        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+                .map(split ->
+                        split.slices().stream().mapToLong(FileSlice::length).sum())
+                .toList();
+    }
+
+    @Test
+    void allFilesOfASplitShareAHost() {
+        Folder directory = new Folder();
+        directory.add("a", 10, "one", "two");
+        directory.add("b", 10, "two", "three");
+        directory.add("c", 10, "one", "three");
+        assertEquals(List.of(List.of("a", "b"), List.of("c")), split(directory, 100));
+    }
+
+    @Test
+    void compressedFilesCountForMoreThanTheirBytes() {
+        Folder directory = new Folder();
+        directory.add("a.gz", 10, "one");
+        directory.add("b.gz", 10, "one");
+        directory.add("c.gz", 10, "one");
+        assertEquals(List.of(List.of("a.gz", "b.gz"), List.of("c.gz")), split(directory, 80));
+    }
+
+    @Test
+    void tooManyMapTasksAreRefused() {
+        Program program = (plan, args) ->
+                plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).write(Text.table("memory:/out"));
+        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1);
+        RondoException refusal = assertThrows(
+                RondoException.class, () -> splitter.split(Plans.define(program, List.of()), path -> path));
+        assertEquals("too-many-tasks", refusal.code());
+    }
+}

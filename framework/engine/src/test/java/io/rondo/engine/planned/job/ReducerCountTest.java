@@ -1,0 +1,65 @@
+package io.rondo.engine.planned.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Range;
+import io.rondo.api.io.FileSlice;
+import io.rondo.engine.planned.io.SourceSplits;
+import io.rondo.engine.recorded.InputSplit;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReducerCountTest {
+    private static final ReducerCount TWO_SLOTS = new ReducerCount(0, 2);
+
+    private static InputSplit split(String uri, long length) {
+        return new InputSplit(0, List.of(new FileSlice(uri, "", 0, length, length, List.of())));
+    }
+
+    @Test
+    void aSmallInputHasOneReducer() {
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of())));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/in", 1 << 20)))));
+    }
+
+    @Test
+    void aLargerInputHasOneReducerForEachSlot() {
+        assertEquals(
+                2,
+                TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/a", 20 << 20), split("file:/b", 20 << 20)))));
+        assertEquals(2, TWO_SLOTS.forBytes(1_216_376_411L));
+        assertEquals(
+                4, new ReducerCount(0, 16).forBytes(120L << 20), "fewer than slots, since more are not worthwhile");
+    }
+
+    @Test
+    void aVeryLargeInputHasAMultipleOfTheSlots() {
+        assertEquals(16, TWO_SLOTS.forBytes(10_000_000_000L));
+        assertEquals(4, TWO_SLOTS.forBytes(3 * (640L << 20)));
+        assertEquals(3, new ReducerCount(0, 1).forBytes(3 * (640L << 20)));
+        assertEquals(10_000, TWO_SLOTS.forBytes(Long.MAX_VALUE / 2));
+    }
+
+    @Test
+    void generatedRecordsCountAHundredBytes() {
+        assertEquals(
+                2, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000_000, 1), 1, count -> {}))));
+        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000, 1), 1, count -> {}))));
+    }
+
+    @Test
+    void moreInputNeverMeansFewerReducers() {
+        int before = 1;
+        for (long bytes = 0; bytes < 20_000_000_000L; bytes += 10_000_000) {
+            int now = new ReducerCount(0, 3).forBytes(bytes);
+            assertTrue(now >= before, bytes + " bytes");
+            before = now;
+        }
+    }
+
+    @Test
+    void aNumberFromTheSubmitterIsUsed() {
+        assertEquals(7, ReducerCount.of(7).orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L)))));
+    }
+}
