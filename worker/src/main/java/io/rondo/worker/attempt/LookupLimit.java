@@ -3,7 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.data.shuffle.BroadcastTable;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -33,8 +33,8 @@ final class LookupLimit {
                 ErrorKind.RESOURCE,
                 ErrorCode.LOOKUP_TOO_LARGE.text(),
                 "The lookup from stage " + origin + " is too large: a task holds all of it in memory, and has at most "
-                        + (Math.min(bytes(), BroadcastTable.MAX_BYTES) >> 20)
+                        + (Math.min(bytes(), LookupTable.MAX_BYTES) >> 20)
                         + " MiB for it. Use a join in its place"
-                        + (bytes() < BroadcastTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."));
+                        + (bytes() < LookupTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."));
     }
 }

@@ -6,7 +6,6 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.planned.stage.Operation;
 import io.rondo.engine.planned.stage.Operator;
-import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import java.util.Optional;
@@ -40,24 +39,10 @@ final class PassThrough {
                                 .isPresent()
                         && output.directory().isEmpty();
             }
-            if (consumer.operation() instanceof Operation.Measure) {
-                return maySend;
-            }
             return consumer.operation() instanceof Operation.Send send
                     ? maySend && !send.shuffle().format().callsFunctions()
                     : consumer.operation() instanceof Operation.Union && consumersTakeViews(graph, consumer, maySend);
         });
-    }
-
-    /**
-     * Whether an operator's records go into a shuffle as they are. The shuffle behind a measurement gets only a size.
-     */
-    static boolean reaches(StageGraph graph, Operator operator, Shuffle shuffle) {
-        return operator.consumers().stream()
-                .map(graph.operators()::get)
-                .anyMatch(consumer -> consumer.operation() instanceof Operation.Send send
-                        ? send.shuffle().id() == shuffle.id()
-                        : consumer.operation() instanceof Operation.Union && reaches(graph, consumer, shuffle));
     }
 
     /** The same shape for records that are views. */

@@ -3,7 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.api.codec.ByteView;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.data.shuffle.BroadcastTable;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.merge.ReduceInput;
 import io.rondo.engine.executed.operator.BatchHost;
@@ -85,9 +85,9 @@ final class ShuffleInputs implements AutoCloseable {
         return groups;
     }
 
-    /** Loads all partitions of a shuffle. Throws {@link BroadcastTable.TooLarge} as soon as they are known not to fit. */
-    BroadcastTable table(Shuffle shuffle, long maxBytes) throws Exception {
-        BroadcastTable.Builder table = new BroadcastTable.Builder(maxBytes);
+    /** Loads all partitions of a shuffle. Throws {@link LookupTable.TooLarge} as soon as they are known not to fit. */
+    LookupTable table(Shuffle shuffle, long maxBytes) throws Exception {
+        LookupTable.Builder table = new LookupTable.Builder(maxBytes);
         readAll(
                 shuffle,
                 table::requireRoom,

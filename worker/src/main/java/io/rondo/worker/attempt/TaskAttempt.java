@@ -7,8 +7,8 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.batch.BatchWriter;
-import io.rondo.engine.data.shuffle.BroadcastTable;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
@@ -169,7 +169,7 @@ final class TaskAttempt implements TaskHost {
         List<ShuffleShape<Object, Object>> shapes = new ArrayList<>();
         for (Shuffle shuffle : stage.sends()) {
             ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
-            shapes.add(views && PassThrough.reaches(graph, head, shuffle) ? PassThrough.ofViews(shape) : shape);
+            shapes.add(views ? PassThrough.ofViews(shape) : shape);
         }
         if (!shapes.isEmpty()) {
             Files.deleteIfExists(scratch().resolve(id.name()));
@@ -362,17 +362,15 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
-    public BroadcastTable table(Shuffle shuffle) throws Exception {
-        return code.tables().get(shuffle.id(), BroadcastTable.class, crew -> load(shuffle), attempt::checkCancelled);
+    public LookupTable table(Shuffle shuffle) throws Exception {
+        return code.tables().get(shuffle.id(), LookupTable.class, crew -> load(shuffle), attempt::checkCancelled);
     }
 
-    private BroadcastTable load(Shuffle shuffle) throws Exception {
-        if (!graph.lookups().containsValue(shuffle)) {
-            return shuffles.table(shuffle, Long.MAX_VALUE); // the side of a join is within the broadcast limit
-        }
+    private LookupTable load(Shuffle shuffle) throws Exception {
+
         try {
             return shuffles.table(shuffle, LookupLimit.bytes());
-        } catch (BroadcastTable.TooLarge | OutOfMemoryError e) {
+        } catch (LookupTable.TooLarge | OutOfMemoryError e) {
             throw LookupLimit.refusal(graph, shuffle, code.submission(), services.memoryAdvice());
         }
     }

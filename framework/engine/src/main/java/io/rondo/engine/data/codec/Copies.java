@@ -19,7 +19,7 @@ public final class Copies {
         return value -> of(value, codec);
     }
 
-    static Object of(Object value, Codec<Object> codec) {
+    public static Object of(Object value, Codec<Object> codec) {
         return value == null || ImmutableTypes.isImmutable(value) ? value : codec.copy(value);
     }
 

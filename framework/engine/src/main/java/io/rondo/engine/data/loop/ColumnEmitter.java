@@ -11,6 +11,9 @@ public abstract class ColumnEmitter implements Emitter<Object, Object> {
 
         /** Called when that row is filled. */
         void filled();
+
+        /** Called in place of that if the record cannot be taken apart or encoded. */
+        void failed(Throwable e);
     }
 
     RowSetter keys;
@@ -29,8 +32,13 @@ public abstract class ColumnEmitter implements Emitter<Object, Object> {
         @Override
         public void emit(Object key, Object value) {
             int row = rows.next();
-            keys.set(row, key);
-            values.set(row, value);
+            try {
+                keys.set(row, key);
+                values.set(row, value);
+            } catch (RuntimeException | Error e) {
+                rows.failed(e);
+                throw e;
+            }
             rows.filled();
         }
     }

@@ -2,14 +2,24 @@ package io.rondo.engine.data.loop;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
 import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * How the keys or the values of a step lie in an array of columns. Immutable.
@@ -18,12 +28,22 @@ import java.util.Optional;
  *   <li>A plain record has a column for each component. That of a component which no step needs is null. One more
  *       column is 1 where the record itself is null; it is null as long as there is no such row.
  *   <li>{@code Void} has no column.
- *   <li>Any other type has one.
+ *   <li>Any other type has one. It holds the objects themselves, unless the shape is {@linkplain #encoded encoded}.
  *   <li>A {@linkplain #ofPair pair} has the columns of two shapes side by side, all of which are always there.
  * </ul>
  */
 public final class Shape {
     public static final Shape NOTHING = new Shape(Void.class, false, List.of(), new BitSet());
+
+    /** With enums, the classes whose objects are the same key exactly if they are equal. */
+    private static final Set<Class<?>> EQUAL_AS_KEYS = Set.of(
+            String.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            YearMonth.class,
+            Instant.class,
+            UUID.class);
 
     private static final ClassValue<Shape> WHOLE = new ClassValue<>() {
         @Override
@@ -42,11 +62,25 @@ public final class Shape {
     /** Those of a pair's key and value; otherwise empty. */
     private final List<Shape> sides;
 
+    /** Null unless the shape was made with a codec. */
+    private final CodedColumn coded;
+
     private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed) {
-        this(type, record, columns, needed, List.of());
+        this(type, record, columns, needed, List.of(), null);
     }
 
-    private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed, List<Shape> sides) {
+    private Shape(Class<?> column, CodedColumn coded) {
+        this(column, false, List.of(column), first(1), List.of(), coded);
+    }
+
+    private Shape(
+            Class<?> type,
+            boolean record,
+            List<Class<?>> columns,
+            BitSet needed,
+            List<Shape> sides,
+            CodedColumn coded) {
+        this.coded = coded;
         this.sides = sides;
         this.type = type;
         this.record = record;
@@ -79,7 +113,24 @@ public final class Shape {
     public static Shape ofPair(Shape key, Shape value) {
         List<Class<?>> columns = new ArrayList<>(key.columns);
         columns.addAll(value.columns);
-        return new Shape(Pair.class, false, List.copyOf(columns), first(columns.size()), List.of(key, value));
+        return new Shape(Pair.class, false, List.copyOf(columns), first(columns.size()), List.of(key, value), null);
+    }
+
+    /**
+     * One column of encodings, for any type that has a codec. Nobody can change such a value, each function gets an object
+     * of its own, and keys are equal exactly where a sorted shuffle finds them so. For one thread, as the codec.
+     */
+    public static Shape encoded(Codec<Object> codec) {
+        return new Shape(byte[].class, CodedColumn.ofEncodings(codec));
+    }
+
+    /**
+     * One column of objects that may change, such as the states of a fold. For one thread, as the codec.
+     *
+     * @param keep makes what the column holds of what it is given, and may have to copy it
+     */
+    public static Shape ofMutable(Codec<Object> codec, UnaryOperator<Object> keep) {
+        return new Shape(Object.class, new CodedColumn(codec, keep, UnaryOperator.identity()));
     }
 
     private static BitSet first(int count) {
@@ -133,6 +184,17 @@ public final class Shape {
         return true;
     }
 
+    /** Whether a table can compare keys in these columns. Keys of other types are {@linkplain #encoded encoded}. */
+    public boolean isHashable() {
+        return columns.stream()
+                .allMatch(column -> Column.holdsNumbers(column) || column.isEnum() || EQUAL_AS_KEYS.contains(column));
+    }
+
+    /** Encodes the objects of a column. */
+    public Codec<Object> codec(int column) {
+        return coded != null ? coded.codec() : Codecs.value(DataType.of(columns.get(column)));
+    }
+
     /** The column that tells which rows are null, or null if it is clear that none is. */
     public Column nullsAmong(Column[] all) {
         Column last = width() == 0 ? null : all[width() - 1];
@@ -153,10 +215,13 @@ public final class Shape {
     }
 
     public RowGetter getter() {
+        if (coded != null) {
+            return coded.getter();
+        }
         return sides.isEmpty() ? RowClasses.getter(this) : new PairGetter(sides.get(0), sides.get(1));
     }
 
     public RowSetter setter() {
-        return RowClasses.setter(this);
+        return coded != null ? coded.setter() : RowClasses.setter(this);
     }
 }

@@ -6,8 +6,8 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.shuffle.BroadcastTable;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
@@ -216,8 +216,8 @@ final class LocalRun {
         }
 
         @Override
-        public BroadcastTable table(Shuffle shuffle) {
-            BroadcastTable.Builder table = new BroadcastTable.Builder();
+        public LookupTable table(Shuffle shuffle) {
+            LookupTable.Builder table = new LookupTable.Builder();
             for (int part = 0; part < shuffle.partitions(); part++) {
                 for (EncodedRecord record : records(shuffle).records(part)) {
                     table.add(record.key(), record.key().length, record.value(), 0, record.value().length);

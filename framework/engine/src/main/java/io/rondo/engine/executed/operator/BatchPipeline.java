@@ -6,6 +6,7 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.planned.stage.JoinStrategy;
 import io.rondo.engine.planned.stage.Layouts;
@@ -40,7 +41,7 @@ public final class BatchPipeline implements Closeable {
         /** The operators that work on an operator's records. */
         List<Operator> consumers(Operator operator);
 
-        /** Gives records to an operator, one by one. */
+        /** Gives records to an operator, one by one and without a {@link Collector}. */
         Emitter<Object, Object> input(Operator operator) throws Exception;
 
         /** Takes the records that an operator leaves. */
@@ -71,9 +72,6 @@ public final class BatchPipeline implements Closeable {
     private static final int SENDER_TABLE = 2;
     private static final int RECEIVER_TABLE = 4;
 
-    /** Sorted records are measured as bytes. As objects they may take this part of the limit for broadcasts. */
-    private static final int SHARE_OF_UNMEASURED_TABLE = 4;
-
     private final StageGraph graph;
     private final Stage stage;
     private final int task;
@@ -92,7 +90,7 @@ public final class BatchPipeline implements Closeable {
     private final Map<Integer, JoinSender> senders = new HashMap<>();
 
     /** The host keeps a shared table only while some task does. */
-    private final List<BroadcastSide> sides = new ArrayList<>();
+    private final List<JoinTable> tables = new ArrayList<>();
 
     private ChunkReceiver receiver;
 
@@ -100,7 +98,7 @@ public final class BatchPipeline implements Closeable {
         this.task = task;
         this.graph = graph;
         this.stage = stage;
-        this.modes = graph.modes().orElseThrow();
+        this.modes = graph.modes();
         this.layouts = modes.layouts();
         this.host = host;
         this.singles = singles;
@@ -114,7 +112,9 @@ public final class BatchPipeline implements Closeable {
             singles.consumers(reached.get(id)).forEach(next -> reached.put(next.id(), next));
         }
         for (Operator operator : reached.descendingMap().values()) {
-            if (operator.operation() instanceof Operation.Each && modes.worksOnBatches(operator)) {
+            if (operator.operation() instanceof Operation.Each
+                    && modes.takesBatches(operator)
+                    && modes.worksOnBatches(operator)) {
                 sink(operator);
             }
         }
@@ -138,7 +138,7 @@ public final class BatchPipeline implements Closeable {
         Operator next = singles.consumers(receive).get(0);
         if (receive.step().action() instanceof Action.Join) {
             Operation.BucketJoin join = (Operation.BucketJoin) next.operation();
-            Layouts.Join layout = layouts.join(next.step(), join.join()).orElseThrow();
+            Layouts.Join layout = layouts.join(next.step(), join.join());
             receiver =
                     new BucketJoin(join.join(), layout, maxBytes, host, singles.partition(join.right()), output(next));
         } else if (Modes.holds(receive.step())) {
@@ -172,7 +172,7 @@ public final class BatchPipeline implements Closeable {
     public Optional<Emitter<Object, Object>> collector(Operator operator) throws Exception {
         if (!collectors.containsKey(operator.id())) {
             Optional<Layout> in = modes.collects(operator);
-            if (in.isEmpty() || sink(operator).isEmpty()) {
+            if (in.isEmpty()) {
                 return Optional.empty();
             }
             collectors.put(
@@ -189,28 +189,29 @@ public final class BatchPipeline implements Closeable {
     private BatchSink output(Operator operator, Layout layout) throws Exception {
         List<BatchSink> all = new ArrayList<>();
         for (Operator consumer : singles.consumers(operator)) {
-            Optional<BatchSink> sink = sink(consumer);
+            Optional<BatchSink> sink = modes.takesBatches(consumer) ? sink(consumer) : Optional.empty();
             all.add(sink.isPresent() ? sink.get() : singly(consumer, layout));
         }
         return BatchSink.toAll(all);
     }
 
     private BatchSink singly(Operator consumer, Layout layout) throws Exception {
-        Emitter<Object, Object> input = singles.input(consumer);
+        Optional<Emitter<Object, Object>> collector = collector(consumer);
+        Emitter<Object, Object> input = collector.isPresent() ? collector.get() : singles.input(consumer);
         return singles.link(consumer)
                 .map(link -> narrow.through(link.mapper, layout, link.out))
                 .orElseGet(() -> narrow.into(layout, input));
     }
 
-    /** An operator as it takes batches. Empty if it cannot. */
+    /** An operator as it takes batches, from a step or from its collector. */
     private Optional<BatchSink> sink(Operator operator) throws Exception {
         if (!sinks.containsKey(operator.id())) {
-            sinks.put(operator.id(), Optional.ofNullable(modes.takesBatches(operator) ? open(operator) : null));
+            sinks.put(operator.id(), Optional.ofNullable(open(operator)));
         }
         return sinks.get(operator.id());
     }
 
-    /** Null if a table or an output turns out to take no batches. */
+    /** Null if an output turns out to take no batches. */
     private BatchSink open(Operator operator) throws Exception {
         Operation operation = operator.operation();
         if (operation instanceof Operation.Each each) {
@@ -222,12 +223,22 @@ public final class BatchPipeline implements Closeable {
         } else if (operation instanceof Operation.Write write) {
             return writer(operator, write.output());
         }
-        Shuffle table = ((Operation.Measure) operation).table();
+        return measure(operator, ((Operation.Measure) operation).table());
+    }
+
+    /** Emits what the task's records would take in a {@link JoinTable}. */
+    private BatchSink measure(Operator operator, Shuffle table) throws Exception {
         Emitter<Object, Object> out = singles.output(operator);
-        ends.put(
-                operator.id(),
-                () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
-        return batch -> {};
+        if (table.inChunks()) {
+            ends.put(
+                    operator.id(),
+                    () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
+            return batch -> {};
+        }
+        BuildSide.Size size = new BuildSide.Size(
+                modes.broadcastJoin(operator.step()).right(), graph.sizes().broadcastLimit());
+        ends.put(operator.id(), () -> out.emit(new byte[0], (double) size.bytes()));
+        return size;
     }
 
     private BatchSink each(Operator operator, Form form) throws Exception {
@@ -263,8 +274,8 @@ public final class BatchPipeline implements Closeable {
 
     private BatchSink sender(Operator operator, Shuffle shuffle) throws Exception {
         Step step = operator.step();
-        if (Modes.folds(operator)) {
-            return folding(operator, layouts.fold(step).orElseThrow(), shuffle, singles.input(operator));
+        if (modes.folds(operator)) {
+            return folding(operator, modes.foldOf(operator), shuffle, singles.input(operator));
         } else if (Modes.holds(step)) {
             int partition = (int) ((long) task * shuffle.partitions() / stage.tasks());
             return HeldRecords.sender(
@@ -302,18 +313,15 @@ public final class BatchPipeline implements Closeable {
     }
 
     private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
-        Layouts.Join layout = layouts.join(operator.step(), join.join()).orElseThrow();
-        long maxBytes = graph.sizes().broadcastLimit() / SHARE_OF_UNMEASURED_TABLE;
-        BroadcastSide side = host.shared(
-                operator.id(),
-                BroadcastSide.class,
-                crew -> BroadcastSide.load(layout.right(), join, maxBytes, host, crew));
-        sides.add(side);
-        if (side.table().isEmpty()) {
-            return null;
+        Layouts.Join layout = modes.broadcastJoin(operator.step());
+        JoinTable table =
+                host.shared(operator.id(), JoinTable.class, crew -> BuildSide.load(layout.right(), join, host, crew));
+        tables.add(table);
+        if (layout.result().isEmpty()) {
+            return new ObjectProbe(join.join(), layout, table, host, singles.output(operator));
         }
         JoinProbe probe = new JoinProbe(join.join(), layout, host, output(operator));
-        probe.use(side.table().get(), join.join().type());
+        probe.use(table, join.join().type());
         return probe;
     }
 

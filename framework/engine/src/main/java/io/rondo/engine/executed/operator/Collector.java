@@ -56,7 +56,13 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         }
     }
 
-    /** Passes on the records that wait.  */
+    @Override
+    public void failed(Throwable e) {
+        failure = e;
+        host.failed();
+    }
+
+    /** Passes on the records that wait. */
     void flush() {
         check();
         Cursor.Origins origins = cursor.origins;
@@ -73,8 +79,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
                         this));
             }
         } catch (Throwable e) {
-            failure = e;
-            host.failed();
+            failed(e);
             check();
         }
         count = 0;

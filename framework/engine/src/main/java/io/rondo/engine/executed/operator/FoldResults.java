@@ -34,7 +34,7 @@ final class FoldResults implements BatchSink {
         this.results = Results.of(layout.values());
         List<Shape> types = new ArrayList<>();
         for (Columnar.Part part : columnar.parts()) {
-            states.add(Shape.of(part.state().type()));
+            states.add(part.state());
             types.add(Shape.of(part.type().type()));
             RowGetter getter = states.get(parts.size()).getter();
             Results ofPart = columnar.result().isPresent() ? Results.of(types.get(parts.size())) : results;

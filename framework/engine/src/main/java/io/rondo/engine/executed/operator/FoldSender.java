@@ -86,7 +86,11 @@ final class FoldSender implements BatchSink {
 
     @Override
     public void accept(Batch batch) throws Exception {
-        table.group(batch.tableKeys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
+        table.group(
+                table.comparesBytes() ? batch.keys(fold.keys()) : batch.tableKeys(fold.keys()),
+                batch.rows(),
+                batch.count(),
+                unsearched == 0);
         for (int part = 0; part < arguments.size(); part++) {
             Argument argument = arguments.get(part);
             Column[] values =

@@ -30,7 +30,10 @@ final class JoinProbe implements BatchSink {
     private final BatchSink probe;
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int[] matched = new int[Column.BATCH_ROWS];
-    private final int[] numbers = new int[Column.BATCH_ROWS];
+    /** For each matched row, the number of its key, and its only row in the table if there is one. */
+    private final int[] matchedKeys = new int[Column.BATCH_ROWS];
+
+    private final int[] buildRows = new int[Column.BATCH_ROWS];
     private final int[] unmatched = new int[Column.BATCH_ROWS];
     private final Pairs pairs;
     private final Pace pace;
@@ -41,7 +44,7 @@ final class JoinProbe implements BatchSink {
         this.join = join;
         this.layout = layout;
         this.host = host;
-        this.pace = new Pace(layout.result().values());
+        this.pace = new Pace(layout.result().orElseThrow().values());
         if (join.type().filters()) {
             left = null;
             right = null;
@@ -54,7 +57,7 @@ final class JoinProbe implements BatchSink {
         }
         left = layout.left().values().getter();
         right = layout.right().values().getter();
-        results = Results.of(layout.result().values());
+        results = Results.of(layout.result().orElseThrow().values());
         withPartner = loop(right);
         alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter()) : null;
         pairs = new Pairs();
@@ -89,7 +92,7 @@ final class JoinProbe implements BatchSink {
     /** The rows of a batch that have a partner. */
     Batch matching(Batch batch) throws Exception {
         Column[] keys = batch.tableKeys(layout.left().keys());
-        return batch.withRows(matched, table.find(keys, batch.rows(), batch.count(), matched, numbers, hashes));
+        return batch.withRows(matched, table.find(keys, batch.rows(), batch.count(), matched, matchedKeys, hashes));
     }
 
     private Batch others(Batch batch, Batch some) {
@@ -123,9 +126,9 @@ final class JoinProbe implements BatchSink {
             return;
         }
         for (int i = 0; i < found.count(); i++) {
-            numbers[i] = table.row(numbers[i]);
+            buildRows[i] = table.row(matchedKeys[i]);
         }
-        call(withPartner, matched, numbers, matched, found.count(), kept);
+        call(withPartner, matched, buildRows, matched, found.count(), kept);
         if (kept.count() > found.count()) {
             call(alone, unmatched, unmatched, unmatched, others(kept, found).count(), kept);
         }
@@ -154,7 +157,11 @@ final class JoinProbe implements BatchSink {
     private final class Pairs implements Cursor.Origins {
         private final int[] leftRows = new int[Column.BATCH_ROWS];
         private final int[] rightRows = new int[Column.BATCH_ROWS];
-        private final int[][] some = new int[3][Column.BATCH_ROWS];
+        // The pairs with a match, or those without, and the rows of their results.
+        private final int[] chosenLeft = new int[Column.BATCH_ROWS];
+        private final int[] chosenRight = new int[Column.BATCH_ROWS];
+        private final int[] chosenResults = new int[Column.BATCH_ROWS];
+
         private final ColumnBuffer keys = new ColumnBuffer(layout.left().keys().width(), Column.BATCH_ROWS);
         private Batch source;
         private int count;
@@ -164,7 +171,7 @@ final class JoinProbe implements BatchSink {
             for (int i = 0, match = 0; i < kept.count(); i++) {
                 int row = kept.rows()[i];
                 if (match < found.count() && matched[match] == row) {
-                    int number = numbers[match++];
+                    int number = matchedKeys[match++];
                     for (int place = table.start(number), end = table.start(number + 1); place < end; place++) {
                         add(row, table.row(place), next);
                     }
@@ -204,12 +211,12 @@ final class JoinProbe implements BatchSink {
         private void callFor(PairLoop loop, boolean hasPartner, Batch batch) throws Exception {
             int chosen = 0;
             for (int row = 0; row < count; row++) {
-                some[0][chosen] = leftRows[row];
-                some[1][chosen] = rightRows[row];
-                some[2][chosen] = row;
+                chosenLeft[chosen] = leftRows[row];
+                chosenRight[chosen] = rightRows[row];
+                chosenResults[chosen] = row;
                 chosen += (rightRows[row] != NO_PARTNER) == hasPartner ? 1 : 0;
             }
-            call(loop, some[0], some[1], some[2], chosen, batch);
+            call(loop, chosenLeft, chosenRight, chosenResults, chosen, batch);
         }
 
         @Override

@@ -4,9 +4,9 @@ import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.shuffle.BroadcastTable;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.KeySample;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.task.StrictEmitter;
 import io.rondo.engine.executed.task.TaskHost;
 import io.rondo.engine.planned.stage.Shuffle;
@@ -34,7 +34,7 @@ record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
     }
 
     @Override
-    public BroadcastTable table(Shuffle shuffle) {
+    public LookupTable table(Shuffle shuffle) {
         throw notSampled();
     }
 

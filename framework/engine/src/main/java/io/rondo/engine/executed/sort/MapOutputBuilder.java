@@ -25,10 +25,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
     private static final int MIN_STREAM_BUFFER = 512;
 
     private final Path file;
-    private final RecordBuffer<K, V> buffer;
-    /** Null without a fold. */
-    private final FoldBatch<K, V> batch;
-
+    private final SortBuffer<K, V> buffer;
     private final Spills spills;
     private final int fanIn;
     private final SpillMerge<K, V> merge;
@@ -40,27 +37,17 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
         this.timer = timer;
         this.file = file;
         this.merge = new SpillMerge<>(shape);
-        boolean folds = shape.fold().isPresent();
-        int arena = folds ? settings.foldArena() : settings.sortArena();
-        this.buffer = folds ? new FoldBuffer<>(shape, arena) : new SortBuffer<>(shape, settings);
-        this.batch =
-                buffer instanceof FoldBuffer<K, V> table ? new FoldBatch<>(table, shape.keys(), this::spill) : null;
+        this.buffer = new SortBuffer<>(shape, settings);
         this.fanIn = settings.fanIn();
-        settings.share().need(DataSettings.bufferMemory(arena));
+        settings.share()
+                .need(DataSettings.bufferMemory(
+                        shape.fold().isPresent() ? settings.foldArena() : settings.sortArena()));
         this.spills = new Spills(settings.scratch(), settings.share(), timer);
     }
 
     /** Throws UncheckedIOException if a spill cannot be written. */
     @Override
     public void emit(K key, V value) {
-        if (batch != null && batch.isWorthwhile()) {
-            batch.emit(key, value);
-        } else {
-            add(key, value);
-        }
-    }
-
-    private void add(K key, V value) {
         if (!buffer.add(key, value)) {
             spill();
             if (!buffer.add(key, value)) {
@@ -86,9 +73,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
 
     /** Merges the spills with the records in memory and writes the file. To be called once. */
     public MapOutput finish() throws IOException {
-        if (batch != null) {
-            batch.flush();
-        }
+
         List<MapOutput.Segment> segments;
         try (OutputStream out = new BufferedOutputStream(new SpillOutputStream(file, timer), streamBuffer())) {
             segments = write(out);

@@ -12,13 +12,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Holds records without a fold. Key and value are encoded at the arena's tail, an index entry points to them, and the
+ * Holds an attempt's records until they are spilled. Key and value are encoded at the arena's tail, an index entry points to them, and the
  * index is sorted by partition and key when the spill is written. The arena grows as far as memory is granted, since
  * merging spills costs more than gathering records from outside the cache.
  *
  * <p>An entry has three ints: the position of the key, its length, and the length of the value, which follows the key.
  */
-final class SortBuffer<K, V> implements RecordBuffer<K, V> {
+final class SortBuffer<K, V> {
     private static final int ENTRY = 3;
     /** Bytes for each entry in the index and in the arrays for sorting, which may take twice the first arena, or once a larger one. */
     private static final int ENTRY_MEMORY = 40;
@@ -40,12 +40,12 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
     SortBuffer(ShuffleShape<K, V> shape, DataSettings settings) {
         this.shape = shape;
         this.settings = settings;
-        this.arena = new Arena(settings.sortArena());
+        this.arena = new Arena(shape.fold().isPresent() ? settings.foldArena() : settings.sortArena());
         this.maxEntries = 2 * arena.capacity() / ENTRY_MEMORY;
     }
 
-    @Override
-    public boolean add(K key, V value) {
+    /** Returns false if there is no room; an empty buffer takes any record. If a codec throws, the buffer is unchanged. */
+    boolean add(K key, V value) {
         while (!addIfRoom(key, value)) {
             if (!enlarge()) {
                 return false;
@@ -54,9 +54,12 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         return true;
     }
 
-    /** Not for small records: they would fill the index and be merged anyway, and are sorted faster within the cache. */
+    /**
+     * Not for small records: they would fill the index and be merged anyway, and are sorted faster within the cache. Nor
+     * for a fold, whose spills decide which values meet first.
+     */
     private boolean enlarge() {
-        if (arena.position < entries * ENTRY_MEMORY) {
+        if (shape.fold().isPresent() || arena.position < entries * ENTRY_MEMORY) {
             return false;
         }
         int largest = settings.largestSortArena();
@@ -118,18 +121,17 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         entries++;
     }
 
-    @Override
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return entries == 0;
     }
 
-    @Override
-    public long encodedBound() {
+    /** The most bytes that the spill can take. */
+    long encodedBound() {
         return arena.position + 16L * entries + 64L * shape.partitions();
     }
 
-    @Override
-    public List<MapOutput.Segment> write(OutputStream out) throws IOException {
+    /** Writes all records, sorted by partition and key. */
+    List<MapOutput.Segment> write(OutputStream out) throws IOException {
         KeySort.Keys keys = new KeySort.Keys() {
             @Override
             public byte[] bytes() {
@@ -180,14 +182,13 @@ final class SortBuffer<K, V> implements RecordBuffer<K, V> {
         }
     }
 
-    @Override
-    public void release() {
+    /** Called after the last use. */
+    void release() {
         arena.release();
         entries = 0;
     }
 
-    @Override
-    public void clear() {
+    void clear() {
         arena.clear();
         entries = 0;
     }

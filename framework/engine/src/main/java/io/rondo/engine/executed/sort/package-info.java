@@ -1,5 +1,5 @@
 /**
- * Sorts or folds what a task sends to a shuffle, in a buffer that spills when it is full. Start with {@link
+ * Sorts what a task sends to a shuffle, in a buffer that spills when it is full. Start with {@link
  * io.rondo.engine.executed.sort.MapOutputBuilder}.
  */
 package io.rondo.engine.executed.sort;

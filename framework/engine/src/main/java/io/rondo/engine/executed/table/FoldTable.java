@@ -23,7 +23,7 @@ public final class FoldTable {
     private final List<Part> parts = new ArrayList<>();
     private final List<Shape> shapes = new ArrayList<>();
     private final Schema schema;
-    private final boolean statesVary;
+    private final Schema ofStates;
     private final int[] groups = new int[Column.BATCH_ROWS];
     private int capacity;
 
@@ -31,6 +31,7 @@ public final class FoldTable {
     private int weighed;
 
     private long rowsSinceWeighed;
+    private long rowsInAll;
     private long bytes;
 
     private record Part(
@@ -45,15 +46,15 @@ public final class FoldTable {
                 keyShape,
                 fold,
                 fold.parts().stream()
-                        .map(part -> new Input(Shape.of(part.state().type()), SAME, SAME))
+                        .map(part -> new Input(part.state(), SAME, SAME))
                         .toList());
     }
 
     public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
-        this.keys = new KeyTable(keyShape, Column.BATCH_ROWS);
+        this.keys = ByteKeys.holds(keyShape) ? new ByteKeys(keyShape) : new ColumnKeys(keyShape, Column.BATCH_ROWS);
         shapes.add(keyShape);
         for (Columnar.Part part : fold.parts()) {
-            Shape shape = Shape.of(part.state().type());
+            Shape shape = part.state();
             Input input = inputs.get(parts.size());
             RowGetter in = input.values.getter();
             RowGetter getter = shape.getter();
@@ -67,7 +68,7 @@ public final class FoldTable {
             shapes.add(shape);
         }
         this.schema = new Schema(shapes);
-        this.statesVary = new Schema(shapes.subList(1, shapes.size())).varies();
+        this.ofStates = new Schema(shapes.subList(1, shapes.size()));
     }
 
     /** That of the keys, and that of each part's states. */
@@ -83,9 +84,18 @@ public final class FoldTable {
         return keys.size();
     }
 
+    /** Whether it compares strings by their bytes, so that they need not be {@linkplain TextKeys canonical}. */
+    public boolean comparesBytes() {
+        return keys instanceof ByteKeys;
+    }
+
     /** All columns of the schema, valid until rows are added. */
     public Column[] columns() {
-        Column[] all = keys.columns();
+        return Schema.concat(keys.columns(), states());
+    }
+
+    private Column[] states() {
+        Column[] all = {};
         for (Part part : parts) {
             all = Schema.concat(all, part.states);
         }
@@ -105,6 +115,7 @@ public final class FoldTable {
             keys.addUnsearched(batch, rows, count, groups);
         }
         rowsSinceWeighed += count;
+        rowsInAll += count;
         if (size() > before) {
             addStates(before);
         }
@@ -167,16 +178,19 @@ public final class FoldTable {
         part.loop.run(rows, groups, count, cursor);
     }
 
-    /** Estimates its memory. States may grow, so all are weighed again after as many rows as there are groups. */
+    /**
+     * Estimates its memory. States may grow, so all are weighed again after twice as many rows as there are groups. Where
+     * that encodes them, the intervals grow too, so that weighing costs no more than folding.
+     */
     public long bytes() {
-        if (statesVary && rowsSinceWeighed >= 2L * size()) {
+        if (ofStates.varies() && rowsSinceWeighed >= 2L * size() + (ofStates.hasMutable() ? rowsInAll / 4 : 0)) {
             forgetWeight();
         }
         if (weighed < size()) {
-            bytes += schema.weigh(columns(), weighed, size()) + (long) KeyTable.OVERHEAD * (size() - weighed);
+            bytes += ofStates.weigh(states(), weighed, size());
             weighed = size();
         }
-        return bytes;
+        return keys.bytes() + bytes;
     }
 
     private void forgetWeight() {
@@ -196,6 +210,7 @@ public final class FoldTable {
             }
         }
         keys.clear();
+        rowsInAll = 0;
         forgetWeight();
     }
 }

@@ -9,7 +9,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.YearMonth;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -29,16 +28,6 @@ public final class KeyHashes {
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
     private static final long NULL = 0x5851F42D4C957F2DL;
 
-    /** With enums, the classes whose objects are the same key exactly if they are equal. */
-    private static final Set<Class<?>> OBJECTS = Set.of(
-            String.class,
-            LocalDate.class,
-            LocalTime.class,
-            LocalDateTime.class,
-            YearMonth.class,
-            Instant.class,
-            UUID.class);
-
     private final long seed;
     private final boolean thorough;
 
@@ -49,12 +38,6 @@ public final class KeyHashes {
 
     static KeyHashes thorough(long seed) {
         return new KeyHashes(mix(seed), true);
-    }
-
-    /** Whether tables can have keys of this shape. */
-    public static boolean supports(Shape keys) {
-        return keys.columns().stream()
-                .allMatch(type -> Column.holdsNumbers(type) || type.isEnum() || OBJECTS.contains(type));
     }
 
     /** Gives each long another one. So keys of one number are equal if their hashes are. */
@@ -73,7 +56,7 @@ public final class KeyHashes {
                 addNumbers(column.numbers, rows, count, hashes);
             } else if (column.numbers != null) {
                 addNullable(column, rows, count, hashes);
-            } else if (thorough) {
+            } else if (thorough || shape.columns().get(i) == byte[].class) {
                 addThoroughly(column.objects, rows, count, hashes);
             } else if (shape.columns().get(i) == String.class) {
                 addStrings(column.objects, rows, count, hashes);
@@ -117,6 +100,8 @@ public final class KeyHashes {
     private long withParts(long hash, Object key) {
         if (key instanceof String text) {
             return TableHash.add(hash, text);
+        } else if (key instanceof byte[] bytes) {
+            return TableHash.add(hash, bytes, 0, bytes.length);
         } else if (key instanceof Instant time) {
             return TableHash.add(TableHash.add(hash, time.getEpochSecond()), time.getNano());
         } else if (key instanceof LocalDateTime time) {
@@ -162,7 +147,9 @@ public final class KeyHashes {
             } else if (a.numbers == null) {
                 Object x = a.objects[row];
                 Object y = b.objects[otherRow];
-                if (x != y && (x == null || !x.equals(y))) {
+                if (x != y
+                        && (x == null
+                                || !(x instanceof byte[] bytes ? Arrays.equals(bytes, (byte[]) y) : x.equals(y)))) {
                     return false;
                 }
             } else if (a.isNull(row)

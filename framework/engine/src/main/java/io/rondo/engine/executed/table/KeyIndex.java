@@ -190,7 +190,7 @@ abstract class KeyIndex {
             this.areNumbers = count > 0 && KeyHashes.areNumbers(shape, keys);
             this.knownRows = rows;
             this.knownHashes = new long[count];
-            this.slots = new int[KeyTable.slotsFor(count)];
+            this.slots = new int[ColumnKeys.slotsFor(count)];
             crew.forRanges(count, ROWS_PER_RANGE, (from, to) -> insert(from, to, numbers));
             this.filter = new long[2 * Integer.highestOneBit(count / ROWS_PER_WORD + 1)];
             boolean different = true;

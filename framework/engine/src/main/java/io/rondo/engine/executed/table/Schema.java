@@ -1,24 +1,32 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.recorded.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteOutput;
+import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The columns of several shapes side by side, such as those of a key and its value. For one thread. */
 public final class Schema {
     /** The bytes of an object besides its content. */
     private static final int OBJECT = 40;
 
+    private static final int ARRAY = 20;
+    /** A decimal of this many digits holds them in a long. */
+    private static final int LONG_DIGITS = 18;
+
     private final Class<?>[] types;
+    private final List<Supplier<Codec<Object>>> makers = new ArrayList<>();
     private final List<Delimited<Object>> codecs = new ArrayList<>();
 
     private final int arrayBytes;
@@ -44,6 +52,8 @@ public final class Schema {
                     }
                 }
                 all.add(type);
+                int column = i;
+                makers.add(() -> shape.codec(column));
                 codecs.add(null);
             }
         }
@@ -69,7 +79,7 @@ public final class Schema {
 
     Delimited<Object> codec(int column) {
         if (codecs.get(column) == null) {
-            codecs.set(column, new Delimited<>(Codecs.value(DataType.of(types[column]))));
+            codecs.set(column, new Delimited<>(makers.get(column).get()));
         }
         return codecs.get(column);
     }
@@ -77,6 +87,11 @@ public final class Schema {
     /** The bytes of a row in the arrays. */
     int arrayBytes() {
         return arrayBytes;
+    }
+
+    /** Whether the weight of a row may take long to find, since a value of any size is encoded for it. */
+    boolean hasMutable() {
+        return Arrays.asList(types).contains(Object.class);
     }
 
     /** Whether rows may differ in size. */
@@ -101,6 +116,13 @@ public final class Schema {
     private long weigh(int column, Object value) {
         if (value == null || value instanceof String) {
             return weigh((String) value);
+        } else if (value instanceof byte[] bytes) {
+            return ARRAY + bytes.length;
+        } else if (value instanceof BigDecimal number && number.precision() <= LONG_DIGITS
+                || value instanceof Temporal) {
+            return OBJECT + ARRAY;
+        } else if (value instanceof Accumulator state && state.memory() > 0) {
+            return state.memory();
         }
         encoded.position = 0;
         if (!withoutCodec.get(column)) {

@@ -8,8 +8,8 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.codec.Pair;
-import io.rondo.engine.data.shuffle.BroadcastTable;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.operator.BatchPipeline;
 import io.rondo.engine.executed.operator.BatchPipeline.Link;
 import io.rondo.engine.executed.operator.BatchSource;
@@ -22,7 +22,6 @@ import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
-import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.reject.RejectTally;
 import io.rondo.engine.recorded.reject.RejectTap;
@@ -58,7 +57,7 @@ public final class Pipeline implements AutoCloseable {
     /** Null if the task takes single records. */
     private final Reducer<Object, Object, Object, Object> reducer;
 
-    /** Null if the task takes single records only. */
+    /** Null while a sample is taken. */
     private final BatchPipeline batches;
 
     private final Optional<BatchSource> source;
@@ -80,8 +79,7 @@ public final class Pipeline implements AutoCloseable {
         Operation.Receive receive = head.operation() instanceof Operation.Receive one ? one : null;
         this.reducer =
                 receive == null ? null : receive.reducer().map(Supplier::get).orElse(null);
-        this.batches = graph.modes()
-                .flatMap(modes -> host.batchHost())
+        this.batches = host.batchHost()
                 .map(batchHost -> new BatchPipeline(graph, stage, task, batchHost, new Singles()))
                 .orElse(null);
         if (batches != null) {
@@ -106,8 +104,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private void bind(int lookup, Shuffle records) throws Exception {
-        BroadcastTable table = host.table(records);
-        BroadcastTable.Reader reader =
+        LookupTable table = host.table(records);
+        LookupTable.Reader reader =
                 table.reader(records.format().keys(), records.format().values());
         if (table.repeatedKey().isPresent()) {
             Object key = records.format().keys().decode(table.repeatedKey().get());
@@ -206,20 +204,16 @@ public final class Pipeline implements AutoCloseable {
             return planning;
         }
         boolean ofUser = operation instanceof Operation.Each each && each.each().code() == Action.Code.USER;
-        Link link = new Link(mapper(operation, operator.step().types()), output(operator, ofUser));
+        Link link = new Link(mapper(operation), output(operator, ofUser));
         links.put(operator.id(), link);
         return Emitters.through(link.mapper(), link.out());
     }
 
-    private Mapper<Object, Object, Object, Object> mapper(Operation operation, StepTypes types) throws Exception {
+    private Mapper<Object, Object, Object, Object> mapper(Operation operation) throws Exception {
         if (operation instanceof Operation.Each each) {
             return each.each().mapper().get();
-        } else if (operation instanceof Operation.HashJoin join) {
-            return new HashJoin(join.join(), types.keys().get(), host.table(join.right()), host);
         } else if (operation instanceof Operation.MergeJoin join) {
             return new MergeJoin(join.join(), host.partition(join.right()), host);
-        } else if (operation instanceof Operation.Measure measure) {
-            return new TableSize(measure.table().format(), graph.sizes().broadcastLimit());
         } else if (operation instanceof Operation.Sample sample) {
             return new SamplingMapper(sample, host.context().task(), stage.tasks());
         } else if (operation instanceof Operation.Pack pack) {

@@ -8,7 +8,7 @@ import io.rondo.engine.planned.stage.StageGraph;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes what {@link TableSize} or {@link SamplingMapper} have emitted in all tasks, and makes a choice. */
+/** Takes the sizes or the samples that all tasks have emitted, and makes a choice. */
 final class Planning implements Emitter<Object, Object> {
     /** The tables of a job's joins may together take a third of a task process's heap. */
     private static final int HEAP_DIVISOR = 3;

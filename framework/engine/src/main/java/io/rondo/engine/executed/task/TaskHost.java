@@ -4,8 +4,8 @@ import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchWriter;
-import io.rondo.engine.data.shuffle.BroadcastTable;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.planned.stage.Stage;
@@ -38,10 +38,10 @@ public interface TaskHost {
     /** The task's partition of a shuffle, as {@link Shuffle#encoded} groups it. The host closes it. */
     Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
 
-    /** All records of a shuffle. Equal keys are added in the order in which a partition has them. */
-    BroadcastTable table(Shuffle shuffle) throws Exception;
+    /** The table of a lookup. */
+    LookupTable table(Shuffle shuffle) throws Exception;
 
-    /** Empty if the engine's tasks take single records only. */
+    /** Empty for a sample, which needs no table. */
     default Optional<BatchHost> batchHost() {
         return Optional.empty();
     }

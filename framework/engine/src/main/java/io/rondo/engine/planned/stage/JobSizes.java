@@ -14,7 +14,7 @@ import java.util.List;
  * @param broadcastLimit the largest side of a join that is sent to every task, in bytes of its table
  * @param foldBuffer the bytes of keys that a task folds in memory before it spills; it decides which values meet first
  * @param mergeWidth the number of spills or segments that are folded at once, for the same reason
- * @param batches false only in a small job of an older client, which has cut its stages for single records
+ * @param batches false only in a small job of an older client, which has cut its stages for sorted shuffles only
  * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
  *     their stages without that
  * @param objectSteps those that must not work on batches

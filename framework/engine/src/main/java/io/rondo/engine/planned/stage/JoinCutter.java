@@ -20,7 +20,7 @@ import java.util.Set;
  *   <li>Both sides are shuffled, and a new stage merges them.
  * </ol>
  *
- * In a job that works on batches, sides that are shuffled for this join are not sorted unless a later step sees their order.
+ * Sides that are shuffled for this join are not sorted unless a later step sees their order.
  * They are joined by hash tables instead, and the keys of a side that was measured filter the other one. If the left side
  * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
  *
@@ -33,13 +33,13 @@ final class JoinCutter {
 
     private final GraphDraft graph;
     private final JobSizes sizes;
-    private final Optional<Layouts> layouts;
+    private final Layouts layouts;
     private final Step step;
     private final Set<StageDraft> lookups;
     private final int partitions;
 
     /** @param lookups the stages that make the tables which the join's function asks */
-    JoinCutter(GraphDraft graph, JobSizes sizes, Optional<Layouts> layouts, Step step, Set<StageDraft> lookups) {
+    JoinCutter(GraphDraft graph, JobSizes sizes, Layouts layouts, Step step, Set<StageDraft> lookups) {
         this.lookups = lookups;
         this.graph = graph;
         this.sizes = sizes;
@@ -75,7 +75,7 @@ final class JoinCutter {
         if (sizes.broadcastLimit() > 0
                 && !join.type().keepsRight()
                 && StageDraft.mayWait(left.stages(), right.stages())
-                && (asksNone || (layouts.isPresent() && StageDraft.mayWait(left.stages(), lookups)))) {
+                && (asksNone || (sizes.batches() && StageDraft.mayWait(left.stages(), lookups)))) {
             return adaptive(join, left, right);
         }
         if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
@@ -87,7 +87,7 @@ final class JoinCutter {
     }
 
     private boolean isUnsorted(Action.Join join) {
-        return layouts.isPresent() && layouts.get().joinsUnsorted(step, join);
+        return sizes.batches() && layouts.joinsUnsorted(step, join);
     }
 
     private PlacedOperator byBuckets(Action.Join join, Shuffle right, PlacedOperator left, Optional<Filter> filter) {

@@ -1,27 +1,29 @@
 package io.rondo.engine.planned.stage;
 
-import io.rondo.api.Function1;
-import io.rondo.engine.data.codec.DataType;
+import io.rondo.api.Combiner;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.executed.table.KeyHashes;
 import io.rondo.engine.planned.usage.NeededComponents;
+import io.rondo.engine.recorded.aggregate.Accumulator;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
-import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
- * Which steps of a plan can work on batches, and in which columns. A batch holds its objects while further rows are
- * made, so their types must be known and immutable. All answers follow from the plan's classes, and are the same in
+ * In which columns the records of a plan's steps lie. A batch holds its objects while further rows are made, so a step
+ * passes batches on only if their types are known and immutable. Tables take all other records too, as encodings or as
+ * copies. All answers follow from the plan's classes, and are the same in
  * each task.
  *
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
@@ -41,12 +43,25 @@ public final class Layouts {
      *
      * @param values what the parts' functions are given
      */
-    public record Fold(Shape keys, Shape values, Columnar columnar) {}
+    public record Fold(Shape keys, Shape values, Columnar columnar) {
+        /** The table gets copies, since a mapper may emit one object again and again, and a combiner return one. */
+        public static Fold ofMutable(Shape keys, Codec<Object> codec, Combiner<Object> merge) {
+            UnaryOperator<Object> own = value -> value instanceof Accumulator ? value : Copies.of(value, codec);
+            Combiner<Object> owning = (left, right) -> {
+                Object merged = merge.combine(left, right);
+                return merged == left || merged == right ? merged : own.apply(merged);
+            };
+            Shape states = Shape.ofMutable(codec, UnaryOperator.identity());
+            return new Fold(keys, Shape.ofMutable(codec, own), Columnar.ofValues(owning, states));
+        }
+    }
 
-    /** A join with a table of its right side. */
-    public record Join(Layout left, Layout right, Layout result) {}
-
-    private static final Function1<Object, Object> SAME = value -> value;
+    /**
+     * A join with a table of its right side.
+     *
+     * @param result empty if the left records must be collected, and the results are passed on one by one
+     */
+    public record Join(Layout left, Layout right, Optional<Layout> result) {}
 
     private final JobPlan plan;
     private final NeededComponents needed;
@@ -118,20 +133,41 @@ public final class Layouts {
                                 Shape.of(keys.type()), Shape.of(values.type()).with(components))));
     }
 
-    /** The fold that a step begins: the start of an aggregation or of {@code distinct}, or a shuffle with a fold. */
+    /**
+     * The fold that a step begins, if it can take the step's records as they lie in batches: the start of an aggregation
+     * or of {@code distinct}, or a shuffle with a fold.
+     */
     public Optional<Fold> fold(Step step) {
-        return before(step, 0).flatMap(in -> fold(step.action(), in)).filter(fold -> KeyHashes.supports(fold.keys));
+        return before(step, 0).flatMap(in -> fold(step.action(), in)).filter(fold -> fold.keys.isHashable());
+    }
+
+    /** The fold of any shuffle that has one. Keys and values that no batch can hold are encoded and copied. */
+    public Fold foldOfAny(Step step, ShuffleFormat format) {
+        Combiner<Object> merge = format.fold().orElseThrow();
+        Shape keys = keys(step, 0, format);
+        return values(step, 0)
+                .map(values -> new Fold(keys, values, Columnar.ofValues(merge, values)))
+                .orElseGet(() -> Fold.ofMutable(keys, format.values(), merge));
+    }
+
+    private Shape keys(Step step, int input, ShuffleFormat format) {
+        return StepTypes.known(input(step, input).types().keys())
+                .map(type -> Shape.of(type.type()))
+                .filter(Shape::isHashable)
+                .orElseGet(() -> Shape.encoded(format.keys()));
+    }
+
+    private Optional<Shape> values(Step step, int input) {
+        return StepTypes.known(input(step, input).types().values())
+                .map(type -> Shape.of(type.type()).with(needed.ofSide(step.id(), input)))
+                .filter(shape -> shape.isImmutable() && !takingObjects.get(step.id()));
     }
 
     private static Optional<Fold> fold(Action action, Layout in) {
         if (action instanceof Action.Gather gather) {
-            DataType type = DataType.of(in.values.type());
-            Function1<Object, Object> present = value -> Objects.requireNonNull(value, "a value to be folded is null");
             return gather.format()
                     .fold()
-                    .map(merge -> new Columnar.Part(present, SAME, merge, type, SAME, type))
-                    .map(part -> new Columnar(List.of(part), states -> states[0], Optional.empty()))
-                    .map(columnar -> new Fold(in.keys, in.values, columnar));
+                    .map(merge -> new Fold(in.keys, in.values, Columnar.ofValues(merge, Shape.of(in.values.type()))));
         } else if (formOf(action) instanceof Form.Start start) {
             return start.aggregation().columnar().map(columnar -> new Fold(in.keys, in.values, columnar));
         } else if (formOf(action) instanceof Form.ValueAsKey) {
@@ -156,6 +192,11 @@ public final class Layouts {
         return isStart(input(gather, 0)) ? fold(input(gather, 0)) : fold(gather);
     }
 
+    /** Whether the step before a shuffle has folded its records already. */
+    boolean isFolded(Step gather) {
+        return isStart(input(gather, 0)) && fold(input(gather, 0)).isPresent();
+    }
+
     /** Whether a step prepares records for the fold of the shuffle after it. */
     public static boolean isStart(Step step) {
         Form form = formOf(step.action());
@@ -170,28 +211,51 @@ public final class Layouts {
 
     /** Whether a shuffle only brings equal keys together to fold them, and no step sees their order. */
     boolean foldsUnsorted(Step step, Action.Gather gather) {
-        return gather.reducer().isEmpty()
-                && gather.format().isHashed()
+        return foldFitsChunks(step, gather)
                 && step.lookups().isEmpty()
                 && !seen.get(step.id())
-                && foldInto(step).isPresent()
                 && after(ends.getOrDefault(step.id(), step)).isPresent();
     }
 
+    /** A mutable state may grow without bounds, and the merge of a sorted shuffle holds only one at a time. */
+    boolean foldFitsChunks(Step step, Action.Gather gather) {
+        return gather.reducer().isEmpty()
+                && gather.format().isHashed()
+                && foldInto(step)
+                        .filter(fold -> fold.columnar.parts().stream()
+                                .allMatch(part -> part.state().type() != Object.class))
+                        .isPresent();
+    }
+
     /** @param join the step's action, or the same with its sides exchanged */
-    public Optional<Join> join(Step step, Action.Join join) {
-        JoinType type = join.type();
-        Optional<Layout> left = before(step, join.exchanged() ? 1 : 0);
-        Optional<Layout> right = before(step, join.exchanged() ? 0 : 1);
-        Optional<Layout> result = after(step);
-        return !type.keepsRight() && left.isPresent() && right.isPresent() && result.isPresent()
-                ? Optional.of(new Join(left.get(), right.get(), result.get()))
-                        .filter(found -> KeyHashes.supports(found.left.keys))
-                : Optional.empty();
+    public Join join(Step step, Action.Join join) {
+        int left = join.exchanged() ? 1 : 0;
+        int right = 1 - left;
+        if (before(step, left).filter(in -> in.keys.isHashable()).isPresent()
+                && before(step, right).isPresent()
+                && after(step).isPresent()) {
+            return new Join(
+                    before(step, left).orElseThrow(), before(step, right).orElseThrow(), after(step));
+        }
+        Shape keys = keys(step, left, join.left());
+        return new Join(
+                new Layout(
+                        keys,
+                        values(step, left)
+                                .orElseGet(() -> Shape.encoded(join.left().values()))),
+                new Layout(
+                        keys,
+                        values(step, right)
+                                .orElseGet(() -> Shape.encoded(join.right().values()))),
+                Optional.empty());
+    }
+
+    boolean joinFitsChunks(Step step, Action.Join join) {
+        return !join.type().keepsRight() && join(step, join).result.isPresent();
     }
 
     /** Whether a join needs its sides sorted neither to run nor for a later step. */
     boolean joinsUnsorted(Step step, Action.Join join) {
-        return !seen.get(step.id()) && join(step, join).isPresent();
+        return !seen.get(step.id()) && joinFitsChunks(step, join);
     }
 }

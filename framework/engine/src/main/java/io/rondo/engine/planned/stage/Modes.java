@@ -25,8 +25,9 @@ public final class Modes {
     private final BitSet givenBatches = new BitSet();
     private final Map<Integer, Layout> collected = new HashMap<>();
 
-    /** By the steps' ids. */
+    // By the steps' ids.
     private final Map<Integer, Operation.BucketJoin> bucketJoins = new HashMap<>();
+    private final Map<Integer, Action.Join> broadcastJoins = new HashMap<>();
 
     Modes(Layouts layouts, List<Operator> operators) {
         this.layouts = layouts;
@@ -34,11 +35,13 @@ public final class Modes {
         for (Operator operator : operators) {
             if (operator.operation() instanceof Operation.BucketJoin join) {
                 bucketJoins.put(operator.step().id(), join);
+            } else if (operator.operation() instanceof Operation.HashJoin join) {
+                broadcastJoins.put(operator.step().id(), join.join());
             }
         }
         for (Operator operator : operators) {
             able.set(operator.id(), isAble(operator));
-            if (takesBatches(operator)) {
+            if (takesBatches(operator) || fillsTable(operator)) {
                 wanted(operator).ifPresent(layout -> collected.put(operator.id(), layout));
             }
             if (leavesBatches(operator)) {
@@ -84,14 +87,38 @@ public final class Modes {
                     && layouts.after(step).isPresent();
         } else if (operation instanceof Operation.Each || folds(operator)) {
             return layouts.fold(step).isPresent();
-        } else if (operation instanceof Operation.HashJoin join) {
-            return layouts.join(step, join.join()).isPresent();
+        } else if (operation instanceof Operation.HashJoin || measuresRecords(operator)) {
+            return broadcastJoin(step).result().isPresent();
         } else if (operation instanceof Operation.Send send) {
             return send.shuffle().inChunks() && !(step.action() instanceof Action.Gather);
         } else if (operation instanceof Operation.Write) {
             return layouts.before(step, 0).filter(in -> in.values().isRecord()).isPresent();
         }
-        return operation instanceof Operation.Measure measure && measure.table().inChunks();
+        return operation instanceof Operation.Measure;
+    }
+
+    /** Whether it has a table, or measures one, and so needs its records in columns whatever their types. */
+    private boolean fillsTable(Operator operator) {
+        return folds(operator) || operator.operation() instanceof Operation.HashJoin || measuresRecords(operator);
+    }
+
+    /** The sender of a shuffle in chunks measures them itself. */
+    public static boolean measuresRecords(Operator operator) {
+        return operator.operation() instanceof Operation.Measure measure
+                && !measure.table().inChunks();
+    }
+
+    /** The columns of a step's join, if its right side is broadcast. */
+    public Layouts.Join broadcastJoin(Step step) {
+        return layouts.join(step, broadcastJoins.get(step.id()));
+    }
+
+    /** The fold of an operator that {@link #folds}. */
+    public Layouts.Fold foldOf(Operator send) {
+        return layouts.fold(send.step())
+                .orElseGet(() -> layouts.foldOfAny(
+                        send.step(),
+                        ((Operation.Send) send.operation()).shuffle().format()));
     }
 
     private static boolean hasLoop(Form form) {
@@ -101,12 +128,13 @@ public final class Modes {
                 || form instanceof Form.MapWithKey;
     }
 
-    /** Whether an operator sends records that it may fold in a table first. */
-    public static boolean folds(Operator operator) {
+    /** Whether an operator sends records that it folds in a table first. */
+    public boolean folds(Operator operator) {
         return operator.operation() instanceof Operation.Send send
                 && (send.shuffle().inChunks()
                         ? operator.step().action() instanceof Action.Gather
-                        : send.shuffle().format().fold().isPresent());
+                        : send.shuffle().format().fold().isPresent())
+                && !layouts.isFolded(operator.step());
     }
 
     /** Whether a step's shuffle in chunks only holds its input for a lookup. */
@@ -117,30 +145,24 @@ public final class Modes {
     private Optional<Layout> wanted(Operator operator) {
         Operation operation = operator.operation();
         Step step = operator.step();
-        if (operation instanceof Operation.HashJoin join) {
-            return layouts.join(step, join.join()).map(Layouts.Join::left);
+        if (operation instanceof Operation.HashJoin) {
+            return Optional.of(broadcastJoin(step).left());
         } else if (operation instanceof Operation.Measure) {
-            return Optional.of(new Layout(Shape.NOTHING, Shape.NOTHING));
+            return Optional.of(
+                    measuresRecords(operator) ? broadcastJoin(step).right() : new Layout(Shape.NOTHING, Shape.NOTHING));
+        } else if (folds(operator)) {
+            Layouts.Fold fold = foldOf(operator);
+            return Optional.of(new Layout(fold.keys(), fold.values()));
         } else if (operation instanceof Operation.Send send) {
             return step.action() instanceof Action.Join
                     ? Optional.of(sideOf(step, send.shuffle()))
-                    : layouts.before(step, 0)
-                            .filter(in ->
-                                    send.shuffle().inChunks() || in.values().isRecord());
+                    : layouts.before(step, 0);
         } else if (operation instanceof Operation.Each) {
             boolean records =
                     layouts.after(step).filter(out -> out.values().isRecord()).isPresent();
-            return layouts.before(step, 0).filter(in -> records || in.values().isRecord() || needsTable(operator));
+            return layouts.before(step, 0).filter(in -> records || in.values().isRecord() || Layouts.isStart(step));
         }
         return Optional.empty();
-    }
-
-    /** A mere count, which reads no value, is as quick in the buffer of a sorted shuffle. */
-    private boolean needsTable(Operator start) {
-        return Layouts.isStart(start.step())
-                && (shuffleAfter(start).filter(Shuffle::inChunks).isPresent()
-                        || (Layouts.formOf(start.step().action()) instanceof Form.Start form
-                                && !form.aggregation().readers().equals(Optional.of(List.of()))));
     }
 
     private boolean leavesBatches(Operator operator) {
@@ -154,6 +176,7 @@ public final class Modes {
             return givenBatches.get(operator.id());
         }
         return worksOnBatches(operator)
+                && (takesBatches(operator) || endsChunks(operator))
                 && !(operation instanceof Operation.Measure)
                 && !(operation instanceof Operation.Each && Layouts.isStart(operator.step()));
     }
@@ -180,7 +203,7 @@ public final class Modes {
     /** The columns of the side of a join that a shuffle in chunks takes. */
     public Layout sideOf(Step step, Shuffle shuffle) {
         Operation.BucketJoin join = joinOf(step);
-        Layouts.Join layout = layouts.join(step, join.join()).orElseThrow();
+        Layouts.Join layout = layouts.join(step, join.join());
         return join.right().id() == shuffle.id() ? layout.right() : layout.left();
     }
 }

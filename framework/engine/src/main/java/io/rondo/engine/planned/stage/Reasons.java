@@ -14,10 +14,8 @@ public record Reasons(StageGraph graph) {
     public Optional<String> of(Operator operator) {
         Operation operation = operator.operation();
         Step step = operator.step();
-        Modes modes = graph.modes().orElse(null);
-        if (modes == null) {
-            return Optional.empty();
-        } else if (operation instanceof Operation.Send send) {
+        Modes modes = graph.modes();
+        if (operation instanceof Operation.Send send) {
             return shuffle(step, send.shuffle(), modes.layouts());
         } else if (operation instanceof Operation.Each each
                 && step.functions().isEmpty()
@@ -29,7 +27,11 @@ public record Reasons(StageGraph graph) {
                 || operation instanceof Operation.BucketJoin
                 || (operation instanceof Operation.Receive receive
                         && receive.reducer().isPresent())) {
-            return Optional.of(modes.worksOnBatches(operator) ? "loop" : objects(step));
+            return Optional.of(
+                    modes.worksOnBatches(operator)
+                                    && (modes.takesBatches(operator) || !(operation instanceof Operation.HashJoin))
+                            ? "loop"
+                            : objects(step));
         }
         return Optional.empty();
     }
@@ -42,13 +44,10 @@ public record Reasons(StageGraph graph) {
         } else if (shuffle.inChunks()) {
             return Modes.holds(step) ? Optional.empty() : Optional.of("hashed shuffle");
         } else if (step.action() instanceof Action.Gather gather && shuffle.format() == gather.format()) {
-            boolean couldHash = gather.reducer().isEmpty()
-                    && gather.format().isHashed()
-                    && layouts.foldInto(step).isPresent();
-            return Optional.of(sorted(couldHash && layouts.isOrderSeen(step)));
+            return Optional.of(sorted(layouts.foldFitsChunks(step, gather) && layouts.isOrderSeen(step)));
         } else if (step.action() instanceof Action.Join join
                 && (shuffle.format() == join.left() || shuffle.format() == join.right())) {
-            return Optional.of(sorted(layouts.join(step, join).isPresent() && layouts.isOrderSeen(step)));
+            return Optional.of(sorted(layouts.joinFitsChunks(step, join) && layouts.isOrderSeen(step)));
         }
         return Optional.empty();
     }

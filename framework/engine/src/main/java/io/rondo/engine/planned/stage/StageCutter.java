@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
 final class StageCutter {
     private final JobPlan plan;
     private final JobSizes sizes;
-    private final Optional<Layouts> layouts;
+    private final Layouts layouts;
     private final GraphDraft graph = new GraphDraft();
     private final Map<Integer, Shuffle> lookups = new TreeMap<>();
     /** The operator that leaves each step's records. */
@@ -32,7 +31,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
-        this.layouts = sizes.batches() ? Optional.of(new Layouts(plan, sizes.objectSteps())) : Optional.empty();
+        this.layouts = new Layouts(plan, sizes.objectSteps());
         this.results = new PlacedOperator[plan.steps().size()];
     }
 
@@ -50,7 +49,7 @@ final class StageCutter {
                 StageDraft.finish(graph.stages()),
                 graph.operators(),
                 lookups,
-                layouts.map(all -> new Modes(all, graph.operators())));
+                new Modes(layouts, graph.operators()));
     }
 
     private PlacedOperator place(Step step) {
@@ -142,7 +141,8 @@ final class StageCutter {
         if (!StageDraft.mayWait(input.stages(), tables)) {
             Codec<Object> codec = pairs.get(); // refuses records that cannot travel
             boolean inChunks = !(step.action() instanceof Action.Gather)
-                    && layouts.flatMap(all -> all.before(step, 0)).isPresent();
+                    && sizes.batches()
+                    && layouts.before(step, 0).isPresent();
             input = inChunks
                     ? graph.holdInChunks(step, input, heldPartitions(step, input))
                     : graph.hold(step, input, codec, heldPartitions(step, input));
@@ -181,7 +181,7 @@ final class StageCutter {
         int partitions = sizes.partitions(step.id(), format);
         PlacedOperator input = format.callsFunctions() ? withLookups(step, format::pairs) : input(step, 0);
         Shuffle shuffle;
-        if (layouts.isPresent() && layouts.get().foldsUnsorted(step, gather)) {
+        if (sizes.batches() && layouts.foldsUnsorted(step, gather)) {
             shuffle = graph.sendInChunks(step, input, partitions);
         } else if (format.totalOrder() && partitions > 1) {
             shuffle = sendInRanges(step, input, format, partitions);

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -13,7 +12,6 @@ import java.util.function.Predicate;
  * the plan.
  *
  * @param lookups the shuffles that hold the records of lookups, by the steps that made them
- * @param modes empty if tasks take single records only, see {@link JobSizes#batches}
  */
 public record StageGraph(
         JobPlan plan,
@@ -21,7 +19,7 @@ public record StageGraph(
         List<Stage> stages,
         List<Operator> operators,
         Map<Integer, Shuffle> lookups,
-        Optional<Modes> modes) {
+        Modes modes) {
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
     public static StageGraph of(JobPlan plan, JobSizes sizes) {
         return new StageCutter(plan, sizes).cut();

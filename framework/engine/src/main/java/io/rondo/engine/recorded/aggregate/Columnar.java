@@ -4,7 +4,9 @@ import io.rondo.api.Combiner;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.Shape;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,13 +19,20 @@ import java.util.Optional;
 public record Columnar(
         List<Part> parts, Function1<Object[], Object> partial, Optional<Function2<Object, Object[], Object>> result) {
 
+    /** Merges whole values, which lie in columns of the given shape. */
+    public static Columnar ofValues(Combiner<Object> merge, Shape states) {
+        Function1<Object, Object> present = value -> Objects.requireNonNull(value, "a value to be folded is null");
+        Part part = new Part(present, Statistic.SAME, merge, states, Statistic.SAME, DataType.of(states.type()));
+        return new Columnar(List.of(part), all -> all[0], Optional.empty());
+    }
+
     /**
      * One aggregate. Its functions run in a loop of their own for each combination of their classes, so they are
      * quickest if they call no further function object.
      *
      * @param of the user's function of a value; results that are null are skipped
      * @param start makes the state of one such result
-     * @param state an immutable type, best a box or a record of primitives
+     * @param state quickest as a box or a record of primitives; mutable ones belong to the table
      * @param finish makes the result of a state, which is null if all values were skipped
      * @param type of the result
      */
@@ -31,7 +40,7 @@ public record Columnar(
             Function1<Object, Object> of,
             Function1<Object, Object> start,
             Combiner<Object> merge,
-            DataType state,
+            Shape state,
             Function1<Object, Object> finish,
             DataType type) {}
 }

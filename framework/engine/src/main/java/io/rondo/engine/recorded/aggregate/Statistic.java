@@ -10,6 +10,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.loop.Shape;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -74,9 +75,11 @@ record Statistic(
         return state == null ? ofNothing : finish.apply(state);
     }
 
-    /** Only for immutable states. */
     Columnar.Part part(Function1<Object, Object> of) {
-        return new Columnar.Part(of, start, merge, immutableState.orElseThrow(), this::result, type);
+        Shape state = immutableState
+                .map(immutable -> Shape.of(immutable.type()))
+                .orElseGet(() -> Shape.ofMutable(states, UnaryOperator.identity()));
+        return new Columnar.Part(of, start, merge, state, this::result, type);
     }
 
     /** Unlike a Long, which may come from a cache, the JIT compiler can keep it in a register. */

@@ -112,10 +112,6 @@ public final class Statistics {
     }
 
     private Optional<Columnar> columnar() {
-        if (Arrays.stream(columns)
-                .anyMatch(column -> column.statistic.immutableState().isEmpty())) {
-            return Optional.empty();
-        }
         List<Columnar.Part> parts = Arrays.stream(columns)
                 .map(column -> column.statistic.part(column.of))
                 .toList();

@@ -3,13 +3,13 @@ package io.rondo.engine.recorded.graph;
 import io.rondo.api.Counter;
 import io.rondo.api.Lookup;
 import io.rondo.api.TaskContext;
-import io.rondo.engine.data.shuffle.BroadcastTable;
+import io.rondo.engine.data.shuffle.LookupTable;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
-    private final Map<Integer, BroadcastTable.Reader> tables = new HashMap<>();
+    private final Map<Integer, LookupTable.Reader> tables = new HashMap<>();
     private TaskContext context;
     private Thread thread;
     private boolean used;
@@ -26,7 +26,7 @@ public final class TaskBinding {
     }
 
     /** Gives the lookup of a step its table. */
-    public void bind(int step, BroadcastTable.Reader table) {
+    public void bind(int step, LookupTable.Reader table) {
         tables.put(step, table);
     }
 
@@ -41,7 +41,7 @@ public final class TaskBinding {
     public <K, V> Lookup<K, V> lookup(int step) {
         used = true;
         return key -> {
-            BroadcastTable.Reader table = tables.get(step);
+            LookupTable.Reader table = tables.get(step);
             if (table == null || Thread.currentThread() != thread) {
                 throw new IllegalStateException("A lookup can be asked only within a later step, on the task's thread."
                         + " Let the step's lambda capture it, or give it to the mapper's constructor.");

@@ -8,7 +8,6 @@ import io.rondo.api.Function2;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.executed.table.Chunks;
@@ -66,7 +65,7 @@ class TablesTest {
     Path scratch;
 
     private final Random random = new Random(SEED);
-    private final Host host = new Host();
+    private final TestHost host = new TestHost(() -> scratch);
 
     @AfterEach
     void filesAreGone() {
@@ -145,7 +144,8 @@ class TablesTest {
 
     private List<Row> folded(Keys keys, List<Row> rows, long maxBytes) throws Exception {
         DataType type = DataType.of(Long.class);
-        Columnar.Part sum = new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, type, v -> v, type);
+        Columnar.Part sum =
+                new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, Shape.of(Long.class), v -> v, type);
         Layout layout = keys.withValues(Long.class);
         Layouts.Fold fold = new Layouts.Fold(
                 layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
@@ -203,7 +203,7 @@ class TablesTest {
         sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)))
                 .giveTo(new BucketJoin(
                         join,
-                        new Layouts.Join(layout, layout, layout),
+                        new Layouts.Join(layout, layout, Optional.of(layout)),
                         maxBytes,
                         host,
                         rightSide,
@@ -279,56 +279,6 @@ class TablesTest {
         @Override
         public Iterable<ByteView> values() {
             return buckets.get(bucket);
-        }
-    }
-
-    private final class Host implements BatchHost {
-        private final Cursor cursor = new Cursor(new KeyOrigins(Shape.NOTHING));
-        int spills;
-        long records;
-        long groups;
-
-        @Override
-        public Cursor cursor() {
-            return cursor;
-        }
-
-        @Override
-        public void failed() {}
-
-        @Override
-        public void progress() {}
-
-        @Override
-        public Path scratch() {
-            return scratch;
-        }
-
-        @Override
-        public void spilled(long bytes) {
-            spills++;
-        }
-
-        @Override
-        public void reserve(long bytes) {}
-
-        @Override
-        public void readAll(Shuffle shuffle, Visitor visitor) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public <T> T shared(int operator, Class<T> type, Load<T> load) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void sent(Shuffle shuffle, long offered, long travelling) {}
-
-        @Override
-        public void received(long allRecords, long allGroups) {
-            records = allRecords;
-            groups = allGroups;
         }
     }
 }

@@ -66,7 +66,7 @@ class CollidingKeysTest {
         Class<?> type = keys.apply(0).getClass();
         assertEquals(
                 1, LongStream.of(hashes(KeyHashes.QUICK, type, all)).distinct().count());
-        KeyTable table = new KeyTable(Shape.of(type), 16);
+        ColumnKeys table = new ColumnKeys(Shape.of(type), 16);
         int[] found = new int[Column.BATCH_ROWS];
         for (int from = 0; from < 2 * KEYS; from += found.length) {
             int[] rows = Arrays.copyOfRange(ROWS, from % KEYS, from % KEYS + found.length);

@@ -158,6 +158,12 @@ class StatisticsTest {
         List<Object> expected = List.of(3L, 0L, 9L, 4.0, 3.0, 1.0, 24L);
         assertEquals(expected, columnar.result().orElseThrow().apply("key", results));
         assertEquals(expected, finish(aggregation, columnar.partial().apply(states)));
-        assertEquals(Optional.empty(), of(count(), median(Long::longValue)).columnar());
+        assertEquals(
+                2,
+                of(count(), median(Long::longValue))
+                        .columnar()
+                        .orElseThrow()
+                        .parts()
+                        .size());
     }
 }

@@ -9,15 +9,15 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class BroadcastTableTest {
+class LookupTableTest {
     private final Codec<Object> strings = Codecs.key(DataType.of(String.class));
-    private final BroadcastTable.Builder builder = new BroadcastTable.Builder();
+    private final LookupTable.Builder builder = new LookupTable.Builder();
 
     @Test
     void anEmptyTableHasNoKey() {
@@ -25,13 +25,13 @@ class BroadcastTableTest {
     }
 
     @Test
-    void aKeyHasAllItsValuesWithTheLastFirst() {
+    void aRepeatedKeyIsNoticed() {
         for (int i = 0; i < 30_000; i++) {
             add("key " + i % 10_000, "" + i);
         }
-        BroadcastTable table = builder.build();
+        LookupTable table = builder.build();
         for (int i = 0; i < 10_000; i++) {
-            assertEquals(List.of("" + (i + 20_000), "" + (i + 10_000), "" + i), values(table, "key " + i));
+            assertEquals(List.of("" + (i + 20_000)), values(table, "key " + i));
         }
         assertEquals("key 0", strings.decode(table.repeatedKey().orElseThrow()));
     }
@@ -40,7 +40,7 @@ class BroadcastTableTest {
     void keysOfOneHashAreToldApart() {
         List<String> keys = collidingKeys();
         keys.forEach(key -> add(key, key));
-        BroadcastTable table = builder.build();
+        LookupTable table = builder.build();
         keys.forEach(key -> assertEquals(List.of(key), values(table, key)));
         assertTrue(table.repeatedKey().isEmpty());
     }
@@ -55,12 +55,12 @@ class BroadcastTableTest {
     @Test
     void theValueOfNoKeyIsSharedOnlyIfItCannotChange() {
         builder.add(bytes(""), 0, bytes("total"), 0, 5);
-        BroadcastTable table = builder.build();
+        LookupTable table = builder.build();
         Codec<Object> noKeys = Codecs.key(DataType.of(Void.class));
-        BroadcastTable.Reader texts = table.reader(noKeys, strings);
+        LookupTable.Reader texts = table.reader(noKeys, strings);
         assertEquals("total", texts.get(null));
         assertSame(texts.get(null), texts.get(null));
-        BroadcastTable.Reader arrays = table.reader(noKeys, Codecs.value(DataType.of(byte[].class)));
+        LookupTable.Reader arrays = table.reader(noKeys, Codecs.value(DataType.of(byte[].class)));
         assertNotSame(arrays.get(null), arrays.get(null));
     }
 
@@ -84,13 +84,7 @@ class BroadcastTableTest {
         return (text + "#".repeat(16)).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private List<Object> values(BroadcastTable table, String key) {
-        BroadcastTable.Reader reader = table.reader(strings, strings);
-        assertEquals(reader.find(key), reader.moveTo(reader.findAll(new Object[] {key}, 1)[0]));
-        List<Object> values = new ArrayList<>();
-        while (reader.hasNext()) {
-            values.add(reader.next());
-        }
-        return values;
+    private List<Object> values(LookupTable table, String key) {
+        return Stream.ofNullable(table.reader(strings, strings).get(key)).toList();
     }
 }

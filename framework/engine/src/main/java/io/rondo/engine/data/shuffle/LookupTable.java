@@ -6,34 +6,27 @@ import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
 
 /**
- * All records of a shuffle in a hash table, for lookups and hash joins. Records stay encoded, so the table is compact,
+ * The records of a lookup, which is asked for one key at a time. Records stay encoded, so the table is compact,
  * and the tasks of a process can share it. Immutable.
  *
  * <pre>
  * slot   hash:32 address:32                                0 if free; open addressing
- * entry  next:int32 keyLength valueLength key value        next is the address of the key's next entry, or 0
+ * entry  keyLength valueLength key value
  * </pre>
  */
-public final class BroadcastTable {
-    /** The memory of a record besides its key and value, in bytes, on average. */
-    public static final int RECORD_OVERHEAD = 24;
-
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+public final class LookupTable {
     /** An address is a page's number and an offset of so many bits. */
     private static final int PAGE_BITS = 18;
 
     private static final int PAGE = 1 << PAGE_BITS;
     private static final int MAX_PAGES = 1 << Integer.SIZE - PAGE_BITS;
-    private static final int MAX_HEADER = 14;
+    private static final int MAX_HEADER = 10;
 
     /** All addresses together reach this many bytes of keys and values. */
     public static final long MAX_BYTES = 1L << Integer.SIZE;
@@ -89,8 +82,7 @@ public final class BroadcastTable {
         /** Adds a copy of a record. Its key begins at index 0. */
         public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
             int address = allocate(MAX_HEADER + keyLength + valueLength);
-            INTS.set(tail.bytes, tail.position, 0);
-            tail.position += Integer.BYTES;
+
             tail.writeLength(keyLength);
             tail.writeLength(valueLength);
             tail.write(key, 0, keyLength);
@@ -114,8 +106,8 @@ public final class BroadcastTable {
         }
 
         /** Makes the table. The builder cannot be used afterwards. */
-        public BroadcastTable build() {
-            BroadcastTable table = new BroadcastTable(pages, records);
+        public LookupTable build() {
+            LookupTable table = new LookupTable(pages, records);
             PrimitiveIterator.OfLong all = slots.build().iterator();
             while (all.hasNext()) {
                 table.indexBatch(all);
@@ -125,7 +117,7 @@ public final class BroadcastTable {
     }
 
     /** At most three quarters of the slots will be used. */
-    private BroadcastTable(byte[][] pages, int records) {
+    private LookupTable(byte[][] pages, int records) {
         this.pages = pages;
         this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
     }
@@ -146,19 +138,19 @@ public final class BroadcastTable {
         }
         for (int i = 0; i < count; i++) {
             int slot = firstOfHash(hashOf(batch[i]));
-            slots[slots[slot] == 0 ? slot : link(batch[i])] = batch[i];
+            slots[slots[slot] == 0 ? slot : slotOf(batch[i])] = batch[i];
         }
     }
 
-    /** Puts an entry before the earlier ones of its key, if there are any, and returns the key's slot. */
-    private int link(long added) {
+    /** The slot of an entry's key, whose hash has come before. */
+    private int slotOf(long added) {
         ByteInput entry = new ByteInput();
         int address = (int) added;
         int keyLength = open(address, entry);
         byte[] page = entry.bytes;
         int keyEnd = entry.position;
         int slot = slot(hashOf(added), page, keyEnd - keyLength, keyEnd, entry);
-        INTS.set(page, address & PAGE - 1, (int) slots[slot]);
+
         if (slots[slot] != 0 && (repeatedKey == null || repeatedKey.length == 0)) {
             repeatedKey = Arrays.copyOfRange(page, keyEnd - keyLength, keyEnd);
         }
@@ -192,16 +184,10 @@ public final class BroadcastTable {
         return slot;
     }
 
-    /** Reads the cache lines of a short entry. */
-    private int touch(int address) {
-        byte[] page = pages[address >>> PAGE_BITS];
-        return address == 0 ? 0 : page[address & PAGE - 1] + page[address + 32 & PAGE - 1];
-    }
-
     /** Points the input at an entry's value, and returns the length of the key before it. */
     private int open(int address, ByteInput entry) {
         entry.bytes = pages[address >>> PAGE_BITS];
-        entry.position = (address & PAGE - 1) + Integer.BYTES;
+        entry.position = address & PAGE - 1;
         int keyLength = entry.readLength();
         int valueLength = entry.readLength();
         entry.position += keyLength;
@@ -225,11 +211,7 @@ public final class BroadcastTable {
         private final Codec<Object> valueCodec;
         private final ByteOutput encoded = new ByteOutput(64);
         private final ByteInput entry = new ByteInput();
-        private int address;
         private Object ofNoKey;
-        /** The sum of prefetched bytes. Without it, the compiler would not read them. */
-        @SuppressWarnings("unused")
-        private int touched;
 
         private Reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
             this.keyCodec = keyCodec;
@@ -237,88 +219,33 @@ public final class BroadcastTable {
         }
 
         /**
-         * The first value of a key, or null. An aggregate of all records has no key and is asked for each record, so it
+         * The value of a key, or null. An aggregate of all records has no key and is asked for each record, so it
          * is decoded only once, unless it can be changed.
          */
         public Object get(Object key) {
             if (key == null && ofNoKey != null) {
                 return ofNoKey;
             }
-            Object value = find(key) ? next() : null;
+            Object value = isUnknown(key) ? null : find(key);
             if (key == null && value != null && ImmutableTypes.isImmutable(value)) {
                 ofNoKey = value;
             }
             return value;
         }
 
-        /** Moves to the values of a key, and returns whether it has any. Null has none, unless the keys are Void. */
-        public boolean find(Object key) {
-            if (isUnknown(key)) {
-                return moveTo(0);
-            }
+        private Object find(Object key) {
             encoded.position = 0;
             keyCodec.write(key, encoded);
             int hash = (int) TableHash.of(encoded.bytes, 0, encoded.position);
-            address = (int) slots[slot(hash, encoded.bytes, 0, encoded.position, entry)];
-            return hasNext();
-        }
-
-        /**
-         * Finds several keys at once, and returns a place for each, for {@link #moveTo}. Each search in a large table
-         * misses the cache twice. The short loops here let the processor wait for many misses at the same time (group
-         * prefetching: Chen et al., ICDE 2004).
-         */
-        public int[] findAll(Object[] wanted, int count) {
-            int[] ends = new int[count + 1];
-            int[] hashes = new int[count];
-            int[] places = new int[count];
-            encoded.position = 0;
-            for (int i = 0; i < count; i++) {
-                keyCodec.write(wanted[i], encoded);
-                ends[i + 1] = encoded.position;
-            }
-            for (int i = 0; i < count; i++) {
-                hashes[i] = (int) TableHash.of(encoded.bytes, ends[i], ends[i + 1] - ends[i]);
-            }
-            for (int i = 0; i < count; i++) {
-                places[i] = (int) slots[hashes[i] & slots.length - 1];
-            }
-            for (int i = 0; i < count; i++) {
-                places[i] = places[i] == 0 ? 0 : (int) slots[firstOfHash(hashes[i])];
-            }
-            for (int i = 0; i < count; i++) {
-                touched += touch(places[i]);
-            }
-            for (int i = 0; i < count; i++) {
-                if (isUnknown(wanted[i])) {
-                    places[i] = 0;
-                } else if (places[i] != 0 && !hasKey(places[i], encoded.bytes, ends[i], ends[i + 1], entry)) {
-                    places[i] = (int) slots[slot(hashes[i], encoded.bytes, ends[i], ends[i + 1], entry)];
-                }
-            }
-            return places;
-        }
-
-        /** Like {@link #find}, for a key that {@link #findAll} has searched. */
-        public boolean moveTo(int place) {
-            address = place;
-            return hasNext();
+            long slot = slots[slot(hash, encoded.bytes, 0, encoded.position, entry)];
+            return slot == 0
+                    ? null
+                    : Copies.detached(valueCodec.read(entry)); // the search has left the input at the value
         }
 
         /** Whether a key is null and has another type than Void, so that it equals no key. */
         public boolean isUnknown(Object key) {
             return key == null && keyCodec.fixedLength() != 0;
-        }
-
-        public boolean hasNext() {
-            return address != 0;
-        }
-
-        /** The key's next value, the last one added first. */
-        public Object next() {
-            open(address, entry);
-            address = (int) INTS.get(entry.bytes, address & PAGE - 1);
-            return Copies.detached(valueCodec.read(entry));
         }
     }
 }

@@ -1,0 +1,100 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.stage.Operation;
+import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.plan.bytes.ByteInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Loads the whole right side of a join into a table. */
+final class BuildSide {
+    private static final int CHUNKS_PER_RANGE = 256;
+
+    private BuildSide() {}
+
+    static JoinTable load(Layout layout, Operation.HashJoin join, BatchHost host, Crew crew) throws Exception {
+        ColumnBuffer rows = join.right().inChunks()
+                ? ofChunks(layout, join.right(), host, crew)
+                : ofRecords(layout, join.right(), host);
+        return new JoinTable(
+                layout.keys(), layout.values(), rows, join.join().type().filters(), crew);
+    }
+
+    /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
+    private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, Crew crew) throws Exception {
+        List<ByteView> all = new ArrayList<>();
+        host.readAll(shuffle, (bucket, chunk) -> all.add(new ByteView(chunk.copy())));
+        int[] starts = new int[all.size() + 1];
+        for (int i = 0; i < all.size(); i++) {
+            starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
+        }
+        ColumnBuffer rows = ColumnBuffer.ofSize(schemaOf(layout).width(), starts[all.size()]);
+        crew.forRanges(all.size(), CHUNKS_PER_RANGE, (from, to) -> {
+            Chunks chunks = new Chunks(schemaOf(layout));
+            for (int i = from; i < to; i++) {
+                chunks.decode(all.set(i, null), rows, starts[i]);
+            }
+        });
+        return rows;
+    }
+
+    private static Schema schemaOf(Layout layout) {
+        return new Schema(List.of(layout.keys(), layout.values()));
+    }
+
+    private static Column[] columns(Batch batch, Layout layout) throws IOException {
+        return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
+    }
+
+    private static ColumnBuffer ofRecords(Layout layout, Shuffle shuffle, BatchHost host) throws Exception {
+        ColumnBuffer rows = new ColumnBuffer(schemaOf(layout).width(), Column.BATCH_ROWS);
+        Collector collector =
+                new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
+        Emitter<Object, Object> out = collector.emitter();
+        ShuffleFormat format = shuffle.format();
+        ByteInput in = new ByteInput();
+        host.readAll(shuffle, (key, value) -> {
+            Object decoded = format.keys().read(in.reset(key.bytes, key.offset, key.length));
+            out.emit(decoded, format.values().read(in.reset(value.bytes, value.offset, value.length)));
+        });
+        collector.flush();
+        return rows;
+    }
+
+    /** Measures what records would take in such a table. It stops when they are too many for one. */
+    static final class Size implements BatchSink {
+        private final Layout layout;
+        private final Schema schema;
+        private final long limit;
+        private long bytes;
+
+        Size(Layout layout, long limit) {
+            this.layout = layout;
+            this.schema = schemaOf(layout);
+            this.limit = limit;
+        }
+
+        @Override
+        public void accept(Batch batch) throws IOException {
+            Column[] columns = columns(batch, layout);
+            for (int i = 0; i < batch.count() && bytes <= limit; i++) {
+                bytes += schema.weigh(columns, batch.rows()[i], batch.rows()[i] + 1) + JoinTable.ROW_OVERHEAD;
+            }
+        }
+
+        long bytes() {
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package io.rondo.engine.executed.table;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.shuffle.TableHash;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * Keys that are one string or one encoding. They lie in one array, so the table holds no object. A slot is three adjacent
+ * longs, so that a search for a key of up to 16 bytes reads one place in memory, and needs no loop over the bytes:
+ *
+ * <pre>
+ * tag     hash:27 length:5 number:32    length is at most 31; numbers count from 1, so a tag of 0 is a free slot
+ * first   the key's first eight bytes, padded with zeros
+ * second  the next eight bytes, padded likewise
+ * </pre>
+ *
+ * The slots of a batch are first read in one short loop, so that the processor waits for all cache misses at once.
+ */
+final class ByteKeys implements KeyTable {
+    /** Longs in a slot, and their indexes. */
+    private static final int SLOT = 3;
+
+    private static final int FIRST = 1;
+    private static final int SECOND = 2;
+    /** The most bytes of a key in its slot. */
+    private static final int INLINE = 16;
+    /** The bits of a hash that are part of the tag. */
+    private static final long HASH = -1L << 37;
+
+    private static final int LONG_KEY = 31;
+    /** Masks for the lower 0 to 8 bytes of a long. */
+    private static final long[] MASKS = {
+        0, 0xFFL, 0xFFFFL, 0xFFFFFFL, 0xFFFFFFFFL, 0xFFFFFFFFFFL, 0xFFFFFFFFFFFFL, 0xFFFFFFFFFFFFFFL, -1L
+    };
+
+    private static final int NONE = -1;
+    /** The bytes of a key besides its own: its start, and two slots on average. */
+    private static final int OVERHEAD = 52;
+
+    private static final int FIRST_SLOTS = 1 << 8;
+    /** A table of this size fits into a core's own cache. */
+    private static final int CACHED_SLOTS = 1 << 14;
+    /** The slots of this many rows are read ahead, and stay in the first cache until they are searched. */
+    private static final int READ_AHEAD = 128;
+
+    private final boolean strings;
+    private final ByteOutput known = new ByteOutput(256);
+    /** Where each key starts; the element after the last is the end of the last key. */
+    private int[] starts = new int[FIRST_SLOTS];
+
+    private final BitSet nulls = new BitSet();
+    private int size;
+    private long[] slots = new long[SLOT * FIRST_SLOTS];
+    private int mask = FIRST_SLOTS - 1;
+    private int nullKey = NONE;
+
+    // The keys that are being searched.
+    private final ByteOutput wanted = new ByteOutput(256);
+    private final int[] wantedStarts = new int[READ_AHEAD + 1];
+    private final long[] hashes = new long[READ_AHEAD];
+    /** The sum of the slots that were read ahead. Without it, the compiler would not read them. */
+    @SuppressWarnings("unused")
+    private long touched;
+
+    ByteKeys(Shape shape) {
+        this.strings = shape.type() == String.class;
+    }
+
+    static boolean holds(Shape shape) {
+        return shape.type() == String.class || shape.type() == byte[].class;
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public Column[] columns() {
+        Column keys = Column.ofObjects(size);
+        for (int key = nulls.nextClearBit(0); key < size; key = nulls.nextClearBit(key + 1)) {
+            keys.objects[key] = strings
+                    ? Utf8.decode(known.bytes, starts[key], starts[key + 1] - starts[key])
+                    : Arrays.copyOfRange(known.bytes, starts[key], starts[key + 1]);
+        }
+        return new Column[] {keys};
+    }
+
+    @Override
+    public void add(Column[] batch, int[] rows, int count, int[] found) {
+        Object[] keys = batch[0].objects;
+        for (int from = 0; from < count; from += READ_AHEAD) {
+            int some = Math.min(READ_AHEAD, count - from);
+            reserve(some);
+            encode(keys, rows, from, some);
+            if (mask >= CACHED_SLOTS) {
+                readAhead(some);
+            }
+            for (int i = 0; i < some; i++) {
+                found[from + i] = keys[rows[from + i]] == null
+                        ? nullKey()
+                        : search(wantedStarts[i], wantedStarts[i + 1] - wantedStarts[i], hashes[i]);
+            }
+        }
+    }
+
+    private void encode(Object[] keys, int[] rows, int from, int count) {
+        wanted.position = 0;
+        for (int i = 0; i < count; i++) {
+            write(keys[rows[from + i]], wanted);
+            wantedStarts[i + 1] = wanted.position;
+        }
+        wanted.ensure(INLINE);
+        for (int i = 0; i < count; i++) {
+            hashes[i] = hash(wanted.bytes, wantedStarts[i], wantedStarts[i + 1] - wantedStarts[i]);
+        }
+    }
+
+    private static void write(Object key, ByteOutput out) {
+        if (key instanceof String text) {
+            Utf8.encode(text, out);
+        } else if (key instanceof byte[] bytes) {
+            out.write(bytes, 0, bytes.length);
+        }
+    }
+
+    /** A slot may lie in two lines of the cache. */
+    private void readAhead(int count) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            int slot = SLOT * (home(hashes[i]));
+            sum += slots[slot] + slots[slot + SECOND];
+        }
+        touched += sum;
+    }
+
+    private int nullKey() {
+        if (nullKey == NONE) {
+            nulls.set(size);
+            nullKey = endKey();
+        }
+        return nullKey;
+    }
+
+    private int search(int start, int length, long hash) {
+        byte[] bytes = wanted.bytes;
+        long first = word(bytes, start, length);
+        long second = word(bytes, start + Long.BYTES, length - Long.BYTES);
+        long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << Integer.SIZE;
+        for (int index = home(hash); ; index = index + 1 & mask) {
+            int slot = SLOT * index;
+            long tag = slots[slot];
+            if (tag == 0) {
+                known.write(bytes, start, length);
+                slots[slot] = mark | size + 1;
+                slots[slot + FIRST] = first;
+                slots[slot + SECOND] = second;
+                return endKey();
+            }
+            long different =
+                    (tag ^ mark) >>> Integer.SIZE | slots[slot + FIRST] ^ first | slots[slot + SECOND] ^ second;
+            int key = (int) tag - 1;
+            if (different == 0
+                    && (length <= INLINE
+                            || Arrays.equals(
+                                    known.bytes, starts[key], starts[key + 1], bytes, start, start + length))) {
+                return key;
+            }
+        }
+    }
+
+    /** Numbers the key whose bytes were written last. */
+    private int endKey() {
+        if (size + 1 == starts.length) {
+            starts = Arrays.copyOf(starts, 2 * starts.length);
+        }
+        starts[size + 1] = known.position;
+        return size++;
+    }
+
+    /** Up to eight bytes, padded with zeros. */
+    private static long word(byte[] bytes, int start, int length) {
+        return ByteScan.word(bytes, start) & MASKS[Math.max(0, Math.min(length, Long.BYTES))];
+    }
+
+    /** @param bytes has {@link #INLINE} bytes from the key's start at least */
+    private static long hash(byte[] bytes, int start, int length) {
+        long hash = TableHash.add(TableHash.SEED + length, word(bytes, start, length));
+        hash = TableHash.add(hash, word(bytes, start + Long.BYTES, length - Long.BYTES));
+        return length <= INLINE ? hash : TableHash.add(hash, bytes, start + INLINE, length - INLINE);
+    }
+
+    /** The first slot to try. Its bits are in the tag, so the table grows without reading a key. */
+    private int home(long hashOrTag) {
+        return (int) ((hashOrTag & HASH) >>> (Integer.SIZE + Integer.numberOfLeadingZeros(mask)));
+    }
+
+    /** At most five of eight slots are used. */
+    private void reserve(int more) {
+        if (size + more <= (mask + 1) / 8 * 5) {
+            return;
+        }
+        long[] before = slots;
+        slots = new long[2 * before.length];
+        mask = 2 * mask + 1;
+        for (int from = 0; from < before.length; from += SLOT) {
+            if (before[from] != 0) {
+                int index = home(before[from]);
+                while (slots[SLOT * index] != 0) {
+                    index = index + 1 & mask;
+                }
+                System.arraycopy(before, from, slots, SLOT * index, SLOT);
+            }
+        }
+    }
+
+    @Override
+    public void addUnsearched(Column[] batch, int[] rows, int count, int[] found) {
+        for (int i = 0; i < count; i++) {
+            Object key = batch[0].objects[rows[i]];
+            nulls.set(size, key == null);
+            write(key, known);
+            found[i] = endKey();
+        }
+    }
+
+    @Override
+    public long bytes() {
+        return known.position + (long) OVERHEAD * size;
+    }
+
+    @Override
+    public void clear() {
+        Arrays.fill(slots, 0);
+        nulls.clear();
+        nullKey = NONE;
+        known.position = 0;
+        size = 0;
+    }
+}

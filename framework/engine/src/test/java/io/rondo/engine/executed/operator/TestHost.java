@@ -1,0 +1,63 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.stage.Shuffle;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/** Gives operators a cursor and a scratch directory, and counts their spills. */
+final class TestHost implements BatchHost {
+    private final Supplier<Path> scratch;
+    private final Cursor cursor = new Cursor(new KeyOrigins(Shape.NOTHING));
+    int spills;
+    long records;
+    long groups;
+
+    TestHost(Supplier<Path> scratch) {
+        this.scratch = scratch;
+    }
+
+    @Override
+    public Cursor cursor() {
+        return cursor;
+    }
+
+    @Override
+    public void failed() {}
+
+    @Override
+    public void progress() {}
+
+    @Override
+    public Path scratch() {
+        return scratch.get();
+    }
+
+    @Override
+    public void spilled(long bytes) {
+        spills++;
+    }
+
+    @Override
+    public void reserve(long bytes) {}
+
+    @Override
+    public void readAll(Shuffle shuffle, Visitor visitor) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public <T> T shared(int operator, Class<T> type, Load<T> load) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void sent(Shuffle shuffle, long offered, long travelling) {}
+
+    @Override
+    public void received(long allRecords, long allGroups) {
+        records = allRecords;
+        groups = allGroups;
+    }
+}
