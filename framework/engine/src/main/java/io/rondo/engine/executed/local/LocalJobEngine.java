@@ -15,7 +15,6 @@ import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.spi.LocalEngine;
-import io.rondo.testing.driver.Outcome;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Map;
