@@ -17,6 +17,10 @@ public abstract class FoldLoop {
     /** The groups whose state is null. */
     int waiting;
 
+    private int size;
+    /** No group below this number waits. */
+    int started;
+
     final int[] otherRows = new int[Column.BATCH_ROWS];
     final int[] otherGroups = new int[Column.BATCH_ROWS];
 
@@ -43,13 +47,16 @@ public abstract class FoldLoop {
     }
 
     /** Says that so many groups have been added, whose states are null. */
-    public final void added(int groups) {
-        waiting += groups;
+    public final void added(int count) {
+        started = waiting == 0 ? size : started;
+        size += count;
+        waiting += count;
     }
 
     /** Says that all groups have been removed. */
     public final void clear() {
         waiting = 0;
+        size = 0;
     }
 
     /** @param groups the group of each of the rows */
@@ -77,7 +84,7 @@ public abstract class FoldLoop {
             for (int i = 0; i < count; i++) {
                 int row = rows[i];
                 int group = groups[i];
-                if (!states.isNull(group)) {
+                if (group < started || !states.isNull(group)) {
                     otherRows[others] = row;
                     otherGroups[others++] = group;
                     continue;

@@ -19,11 +19,15 @@ import java.util.List;
  * <ul>
  *   <li>Hardly any key came twice: the next tables only collect rows, without a search.
  *   <li>Equal keys came side by side: a small table folds them as well as a large one, so it is emptied.
- *   <li>Keys came back later: it grows as far as its memory allows.
+ *   <li>Keys came back later: it grows as far as its memory allows. But a few words of a text are frequent and most are
+ *       rare, so a table of such keys that has folded well is emptied when it outgrows the cache that the cores share.
  * </ul>
  */
 final class FoldSender implements BatchSink {
     private static final int CACHED_GROUPS = 1 << 16;
+    private static final int SHARED_CACHE_GROUPS = 320_000;
+    /** With more rows than this for each group, a table has folded well. */
+    private static final int GOOD_FOLDING = 2;
 
     /** With fewer rows or runs than this for each group, keys do not come back. */
     private static final double REPETITION = 1.1;
@@ -86,6 +90,7 @@ final class FoldSender implements BatchSink {
 
     @Override
     public void accept(Batch batch) throws Exception {
+        int before = table.size();
         table.group(
                 table.comparesBytes() ? batch.keys(fold.keys()) : batch.tableKeys(fold.keys()),
                 batch.rows(),
@@ -101,7 +106,11 @@ final class FoldSender implements BatchSink {
         rows += batch.count();
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
         boolean large = !growing && table.size() >= CACHED_GROUPS;
-        if (table.bytes() > maxBytes || (large && runs < REPETITION * table.size())) {
+        boolean enough = table.comparesBytes()
+                && before < SHARED_CACHE_GROUPS
+                && table.size() >= SHARED_CACHE_GROUPS
+                && rows > (long) GOOD_FOLDING * table.size();
+        if (enough || table.bytes() > maxBytes || (large && runs < REPETITION * table.size())) {
             boolean useless = rows < REPETITION * table.size();
             unsearched = unsearched > 0 ? unsearched - 1 : useless ? UNSEARCHED_TABLES : 0;
             flush();

@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FoldTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,27 +11,18 @@ import java.util.List;
 final class FoldedRows {
     private final FoldTable table;
     private final KeyOrigins origins;
-    private final ColumnBuffer buffer;
 
     FoldedRows(FoldTable table) {
         this.table = table;
         this.origins = new KeyOrigins(table.shapes().get(0));
-        this.buffer = new ColumnBuffer(table.schema().width(), Column.BATCH_ROWS);
     }
 
     /** Passes on all groups, in the order of their arrival. */
     void drain(BatchHost host, BatchSink next) throws Exception {
-        Column[] columns = table.columns();
-        int[] rows = new int[Column.BATCH_ROWS];
-        for (int from = 0; from < table.size(); from += rows.length) {
+        for (int from = 0; from < table.size(); from += Column.BATCH_ROWS) {
             host.progress();
-            int count = Math.min(rows.length, table.size() - from);
-            for (int i = 0; i < count; i++) {
-                rows[i] = from + i;
-            }
-            buffer.clear();
-            buffer.append(columns, rows, count);
-            next.accept(origins.batch(buffer.columns(), count));
+            int count = Math.min(Column.BATCH_ROWS, table.size() - from);
+            next.accept(origins.batch(table.range(from, count), count));
         }
         table.clear();
     }

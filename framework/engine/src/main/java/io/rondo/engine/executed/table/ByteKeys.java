@@ -82,11 +82,18 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public Column[] columns() {
-        Column keys = Column.ofObjects(size);
-        for (int key = nulls.nextClearBit(0); key < size; key = nulls.nextClearBit(key + 1)) {
-            keys.objects[key] = strings
-                    ? Utf8.decode(known.bytes, starts[key], starts[key + 1] - starts[key])
-                    : Arrays.copyOfRange(known.bytes, starts[key], starts[key + 1]);
+        return range(0, size);
+    }
+
+    @Override
+    public Column[] range(int from, int count) {
+        Column keys = Column.ofObjects(count);
+        for (int key = from; key < from + count; key++) {
+            if (!nulls.get(key)) {
+                keys.objects[key - from] = strings
+                        ? Utf8.decode(known.bytes, starts[key], starts[key + 1] - starts[key])
+                        : Arrays.copyOfRange(known.bytes, starts[key], starts[key + 1]);
+            }
         }
         return new Column[] {keys};
     }

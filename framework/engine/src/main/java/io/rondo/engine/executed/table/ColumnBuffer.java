@@ -86,6 +86,15 @@ public final class ColumnBuffer {
         }
     }
 
+    /** Replaces its rows by a range of the source's, and returns its columns. */
+    Column[] copyOf(Column[] source, int from, int count) {
+        clear();
+        int[] rows = new int[count];
+        Arrays.setAll(rows, i -> from + i);
+        append(source, rows, count);
+        return columns;
+    }
+
     private static void gather(long[] source, int[] rows, int count, long[] target, int at) {
         for (int i = 0; i < count; i++) {
             target[at + i] = source[rows[i]];

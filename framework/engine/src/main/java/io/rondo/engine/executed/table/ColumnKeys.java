@@ -27,6 +27,7 @@ final class ColumnKeys implements KeyTable {
     private final Shape shape;
     private final Schema schema;
     private final ColumnBuffer keys;
+    private final ColumnBuffer range;
     private KeyHashes function = KeyHashes.QUICK;
     private long[] hashes;
     private int[] slots;
@@ -48,6 +49,7 @@ final class ColumnKeys implements KeyTable {
         this.shape = shape;
         this.schema = new Schema(List.of(shape));
         this.keys = new ColumnBuffer(shape.width(), expected);
+        this.range = new ColumnBuffer(shape.width(), 0);
         this.hashes = new long[expected];
         this.slots = new int[slotsFor(expected)];
     }
@@ -64,6 +66,11 @@ final class ColumnKeys implements KeyTable {
     @Override
     public Column[] columns() {
         return keys.columns;
+    }
+
+    @Override
+    public Column[] range(int from, int count) {
+        return range.copyOf(keys.columns, from, count);
     }
 
     @Override

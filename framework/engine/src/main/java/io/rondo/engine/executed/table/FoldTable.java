@@ -24,6 +24,7 @@ public final class FoldTable {
     private final List<Shape> shapes = new ArrayList<>();
     private final Schema schema;
     private final Schema ofStates;
+    private final ColumnBuffer range;
     private final int[] groups = new int[Column.BATCH_ROWS];
     private int capacity;
 
@@ -69,6 +70,7 @@ public final class FoldTable {
         }
         this.schema = new Schema(shapes);
         this.ofStates = new Schema(shapes.subList(1, shapes.size()));
+        this.range = new ColumnBuffer(ofStates.width(), 0);
     }
 
     /** That of the keys, and that of each part's states. */
@@ -92,6 +94,11 @@ public final class FoldTable {
     /** All columns of the schema, valid until rows are added. */
     public Column[] columns() {
         return Schema.concat(keys.columns(), states());
+    }
+
+    /** The same columns for a range of groups, at most a batch, from row 0 on. Valid until the next call. */
+    public Column[] range(int from, int count) {
+        return Schema.concat(keys.range(from, count), range.copyOf(states(), from, count));
     }
 
     private Column[] states() {

@@ -12,6 +12,9 @@ interface KeyTable {
     /** The keys by their numbers, valid until more are added. */
     Column[] columns();
 
+    /** The keys of a range of numbers, at most a batch, from row 0 on. Valid until the next call. */
+    Column[] range(int from, int count);
+
     /** Puts the number of each listed row's key into {@code found}. A new key gets the next number. */
     void add(Column[] batch, int[] rows, int count, int[] found);
 
