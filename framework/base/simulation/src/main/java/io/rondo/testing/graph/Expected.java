@@ -82,6 +82,9 @@ public final class Expected {
     }
 
     private static void compare(String what, List<String> expected, List<String> found, List<String> differences) {
+        if (expected.equals(found)) {
+            return;
+        }
         Map<String, Integer> surplus = new HashMap<>();
         found.forEach(line -> surplus.merge(line, 1, Integer::sum));
         expected.forEach(line -> surplus.merge(line, -1, Integer::sum));

@@ -123,7 +123,9 @@ public final class RandomGraph {
     public Optional<Expected> prepare(Path in, Scale scale) throws Exception {
         Counter seen = new PlainCounter();
         Path effects = effects(Files.createDirectories(in));
-        Interpreter oracle = new Interpreter(number -> inputs.get(number).values(scale));
+        List<List<Values.Sale>> sales =
+                inputs.stream().map(input -> input.sales(scale)).toList();
+        Interpreter oracle = new Interpreter(number -> inputs.get(number).values(sales.get(number)));
         List<Expected.Output> outputs = new ArrayList<>();
         try {
             for (Step step : Drawing.steps(seed, inputs, habits, seen, effects)) {
@@ -135,7 +137,7 @@ public final class RandomGraph {
             return Optional.empty();
         }
         for (RandomInput input : inputs) {
-            input.write(in, scale);
+            input.write(in, scale, sales.get(input.number()));
         }
         return Optional.of(new Expected(outputs, seen.value(), Expected.lines(effects)));
     }

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An input of a random program: a directory of sales.
@@ -57,12 +56,11 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
     }
 
     /** The values that a program reads. */
-    List<?> values(RandomGraph.Scale scale) {
-        List<Sale> sales = sales(scale);
-        return format == Format.LINES ? sales.stream().map(RandomInput::line).toList() : sales;
+    List<?> values(List<Sale> sales) {
+        return format == Format.LINES ? sales.stream().map(this::line).toList() : sales;
     }
 
-    private List<Sale> sales(RandomGraph.Scale scale) {
+    List<Sale> sales(RandomGraph.Scale scale) {
         SplittableRandom random = new SplittableRandom(31 * seed + number);
         int count = (small ? RandomGraph.Scale.FEW_ROWS : scale).rows(random);
         List<Sale> sales = new ArrayList<>();
@@ -90,9 +88,9 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
         return habits.contains(Habit.NULLS) && random.nextInt(7) == 0 ? null : value;
     }
 
-    void write(Path directory, RandomGraph.Scale scale) throws Exception {
+    void write(Path directory, RandomGraph.Scale scale, List<Sale> sales) throws Exception {
         Path files = Files.createDirectories(directory.resolve(String.valueOf(number)));
-        List<Sale> sales = sales(scale);
+
         // A single file of about 1,024 rows ends near the end of a batch.
         int parts = scale == RandomGraph.Scale.ONE_BATCH ? 1 : FILES;
         if (format == Format.PARQUET) {
@@ -122,10 +120,17 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
                 .getOrDefault("main", Map.of());
     }
 
-    private static String line(Sale s) {
-        return Stream.of(s.id(), s.shop(), s.quantity(), s.weight(), s.price(), s.day(), s.time(), s.size())
-                .map(field -> field == null ? "" : field.equals("") ? EMPTY : field.toString())
-                .collect(Collectors.joining(","));
+    /** Where the program parses the lines, days and times are numbers: parsing their text would take a tenth of a run. */
+    private String line(Sale s) {
+        Object day = format == Format.CSV || s.day() == null
+                ? s.day()
+                : Long.valueOf(s.day().toEpochDay());
+        Object time = format == Format.CSV ? s.time() : Long.valueOf(s.time().toEpochMilli());
+        StringJoiner line = new StringJoiner(",");
+        for (Object field : Arrays.asList(s.id(), s.shop(), s.quantity(), s.weight(), s.price(), day, time, s.size())) {
+            line.add(field == null ? "" : field.equals("") ? EMPTY : field.toString());
+        }
+        return line.toString();
     }
 
     static Sale parse(String line) {
@@ -136,8 +141,8 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
                 field(fields.get(2), Integer::valueOf),
                 Double.parseDouble(fields.get(3)),
                 field(fields.get(4), BigDecimal::new),
-                field(fields.get(5), LocalDate::parse),
-                Instant.parse(fields.get(6)),
+                field(fields.get(5), day -> LocalDate.ofEpochDay(Long.parseLong(day))),
+                Instant.ofEpochMilli(Long.parseLong(fields.get(6))),
                 field(fields.get(7), Size::valueOf));
     }
 

@@ -2,6 +2,7 @@ package io.rondo.testing.graph;
 
 import io.rondo.api.codec.Descending;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The types of random programs. The text of a value shows all of it. */
@@ -42,7 +44,15 @@ final class Values {
             return new Sale(id, shop, quantity, weight, other, day, time, size);
         }
 
-        /** Quicker than the compiler's, and called for most records. */
+        /** The same in each JVM, which the hash code of an enum is not. */
+        int hash() {
+            int hash = 31 * (31 * Long.hashCode(id) + Objects.hashCode(shop)) + Objects.hashCode(quantity);
+            hash = 31 * (31 * hash + Double.hashCode(weight)) + Objects.hashCode(price);
+            return 31 * (31 * (31 * hash + Objects.hashCode(day)) + time.hashCode())
+                    + String.valueOf(size).hashCode();
+        }
+
+        /** Quicker than the compiler's. */
         @Override
         public String toString() {
             return "Sale[" + id + ", " + shop + ", " + quantity + ", " + weight + ", " + price + ", "
@@ -129,7 +139,8 @@ final class Values {
 
     /** A number below 1,000 that depends on all of a value. */
     static long digest(Object value) {
-        return Math.floorMod(String.valueOf(value).hashCode(), 1_000);
+        return Math.floorMod(
+                value instanceof Sale sale ? sale.hash() : String.valueOf(value).hashCode(), 1_000);
     }
 
     /** A number below 1,000 that depends on both values and their order. */
@@ -155,8 +166,8 @@ final class Values {
         if (left == null || right == null) {
             return Boolean.compare(left != null, right != null);
         } else if (left instanceof String text) {
-            return Arrays.compare(
-                    text.codePoints().toArray(), ((String) right).codePoints().toArray());
+            return Arrays.compareUnsigned(
+                    text.getBytes(StandardCharsets.UTF_8), ((String) right).getBytes(StandardCharsets.UTF_8));
         } else if (left instanceof Band a && right instanceof Band b) {
             return a.size() != b.size() ? compare(a.size(), b.size()) : compare(b.price(), a.price());
         } else if (left instanceof Record) {

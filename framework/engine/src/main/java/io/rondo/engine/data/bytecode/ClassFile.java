@@ -10,7 +10,9 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -45,6 +47,7 @@ public final class ClassFile {
     };
 
     private final ClassReader reader;
+    private final Map<String, MethodNode> decoded = new HashMap<>();
 
     private ClassFile(ClassReader reader) {
         this.reader = reader;
@@ -117,12 +120,20 @@ public final class ClassFile {
         }
     }
 
-    /** Decodes one method. Null if the class itself does not declare it. */
-    public MethodNode method(String name, String descriptor) {
-        return methods(List.of(name.concat(descriptor)))[0];
+    /** Decodes a method once, so callers must not change it. Null if the class itself does not declare it. */
+    public synchronized MethodNode method(String name, String descriptor) {
+        String wanted = name.concat(descriptor);
+        if (!decoded.containsKey(wanted)) {
+            MethodNode method = methods(List.of(wanted))[0];
+            if (method != null && method.instructions.size() > 0) {
+                method.instructions.get(0); // builds the list's index, for which threads would race
+            }
+            decoded.put(wanted, method);
+        }
+        return decoded.get(wanted);
     }
 
-    /** The same for several in one pass, each given by its name followed by its descriptor. */
+    /** Decodes several in one pass, each given by its name followed by its descriptor. */
     synchronized MethodNode[] methods(List<String> wanted) {
         MethodNode[] found = new MethodNode[wanted.size()];
         ClassVisitor search = new ClassVisitor(Opcodes.ASM9) {

@@ -151,19 +151,25 @@ public final class Codecs {
         if (ofWritable.isPresent()) {
             return ofWritable.get();
         }
-        boolean hasFallback = false;
-        for (FallbackCodecs fallbacks : ServiceLoader.load(FallbackCodecs.class, Codecs.class.getClassLoader())) {
+        for (FallbackCodecs fallbacks : Fallbacks.ALL) {
             Optional<Codec<T>> found = fallbacks.find((Class<T>) type.type());
             if (found.isPresent()) {
                 return found.get();
             }
-            hasFallback = true;
         }
         throw new NoCodecException("There is no codec for " + type + ". "
                 + (!concrete
                         ? "It does not determine the class of the values."
                                 + " Use that class, or a sealed interface of records."
                         : "Make it a record of standard types"
-                                + (hasFallback ? "." : ", or put rondo-kryo on the class path.")));
+                                + (Fallbacks.ALL.isEmpty() ? ", or put rondo-kryo on the class path." : ".")));
+    }
+
+    /** The class path is searched once, and only if a type needs it. */
+    private static final class Fallbacks {
+        static final List<FallbackCodecs> ALL =
+                ServiceLoader.load(FallbackCodecs.class, Codecs.class.getClassLoader()).stream()
+                        .map(ServiceLoader.Provider::get)
+                        .toList();
     }
 }

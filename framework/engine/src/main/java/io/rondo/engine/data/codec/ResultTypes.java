@@ -12,12 +12,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Finds the type of a function's results. The serialized form of a lambda has its instantiated method type, which names
  * the class that the compiler inferred. Type arguments are known only if a named method declares them.
  */
 public final class ResultTypes {
+    /** The planner asks many times for each function, and all objects of one class have the same answer. */
+    private static final ClassValue<AtomicReference<Type>> KNOWN = new ClassValue<>() {
+        @Override
+        protected AtomicReference<Type> computeValue(Class<?> function) {
+            return new AtomicReference<>();
+        }
+    };
+
     private ResultTypes() {}
 
     /**
@@ -25,9 +34,13 @@ public final class ResultTypes {
      * @throws IllegalPlan if Java has kept too little
      */
     public static DataType of(Serializable function, String step) {
-        Type type = lambda(function)
-                .map(lambda -> ofLambda(lambda, function.getClass().getClassLoader()))
-                .orElseGet(() -> ofClass(function.getClass()));
+        Type type = KNOWN.get(function.getClass())
+                .updateAndGet(known -> known != null
+                        ? known
+                        : lambda(function)
+                                .map(lambda ->
+                                        ofLambda(lambda, function.getClass().getClassLoader()))
+                                .orElseGet(() -> ofClass(function.getClass())));
         if (!isComplete(type)) {
             throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
                     + ", and Java keeps no more of its type. Return a record without type parameters, or write a"
