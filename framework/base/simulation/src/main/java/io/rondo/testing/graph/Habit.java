@@ -41,7 +41,7 @@ public enum Habit {
 
     /** Whether the engine may refuse a program that has it. Any other program must run. */
     boolean mayBeRefused() {
-        return this == SHUFFLED_CONSTANT || this == DERIVING_CONSTRUCTOR || this == OWN_EQUALS;
+        return this == SHUFFLED_CONSTANT || this == OWN_EQUALS;
     }
 
     /** Those that {@code -Drondo.habits} names. */

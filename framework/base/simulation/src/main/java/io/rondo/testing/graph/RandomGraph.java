@@ -162,11 +162,6 @@ public final class RandomGraph {
         return habits.stream().anyMatch(Habit::mayBeRefused);
     }
 
-    /** A deriving constructor is noticed when it changes a value again, which depends on the data and the joins. */
-    boolean mayBeRefusedLate() {
-        return habits.contains(Habit.DERIVING_CONSTRUCTOR);
-    }
-
     /** The program, a step to a line. Its code is in {@link Catalogue} and {@link AwkwardCode}, under these names. */
     @Override
     public String toString() {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Runs a random program twice at each size, with opposite settings. All runs must give what the oracle gives, or all
- * must be refused, unless it {@linkplain RandomGraph#mayBeRefusedLate may be refused late}.
+ * must be refused.
  */
 public final class Trial {
     /** No broadcast, a broadcast of small sides and key filters for others, and a broadcast of all. */
@@ -32,9 +32,7 @@ public final class Trial {
         RIGHT,
         /** Right at the sizes at which its joins are small enough to run. */
         RIGHT_AT_SOME_SIZES,
-        REFUSED,
-        /** Right in the others; see {@link RandomGraph#mayBeRefusedLate}. */
-        REFUSED_IN_SOME_RUNS
+        REFUSED
     }
 
     /**
@@ -68,13 +66,13 @@ public final class Trial {
                 right.add(where);
             }
         }
-        if (!right.isEmpty() && !refused.isEmpty() && !graph.mayBeRefusedLate()) {
+        if (!right.isEmpty() && !refused.isEmpty()) {
             throw new AssertionError(graph + "\n  is right at " + right.get(right.size() - 1) + ",\n  but refused at "
                     + refused.get(refused.size() - 1));
         }
         Disk.deleteTree(directory);
         if (!refused.isEmpty()) {
-            return right.isEmpty() ? Verdict.REFUSED : Verdict.REFUSED_IN_SOME_RUNS;
+            return Verdict.REFUSED;
         }
         return right.size() == 2 * Scale.values().length ? Verdict.RIGHT : Verdict.RIGHT_AT_SOME_SIZES;
     }

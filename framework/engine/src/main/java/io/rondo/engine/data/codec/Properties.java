@@ -17,9 +17,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The components of a class whose equality is that of its components: a record, a Kotlin data class or a Scala case
@@ -29,7 +33,7 @@ import java.util.Optional;
  * @param constructor takes the components as an {@code Object[]}
  * @param assigned the positions of those that the constructor may replace, and whose values can be compared
  */
-record Properties(List<Property> all, MethodHandle constructor, List<Integer> assigned) {
+record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, List<Integer> assigned) {
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
@@ -57,26 +61,37 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
         }
     }
 
-    private Properties(List<Property> all, MethodHandle constructor) {
-        this(all, constructor, List.of());
-    }
-
     /**
-     * Makes a value again of the components that it had. Java offers no way to do so without the constructor, which
-     * therefore must leave them as they are: it may trim a name, but not add tax to a price.
+     * Makes a value again of the components that it had. The constructor runs, since it may make a list unmodifiable. If
+     * it changes a component again, as by adding tax to a price, or refuses its own result, the fields get the components.
      */
     Object build(Object[] components) {
-        Object value = construct(components);
+        Object value;
+        try {
+            value = construct(components);
+        } catch (RuntimeException e) {
+            value = (assigned.isEmpty() ? Optional.<RecordFields>empty() : RecordFields.of(owner))
+                    .orElseThrow(() -> e)
+                    .fill(null, components, position -> true);
+        }
         for (int i = 0; i < assigned.size(); i++) {
-            int position = assigned.get(i);
-            if (!same(components[position], all.get(position).of(value))) {
-                throw new IllegalPlan("The constructor of " + value.getClass().getName() + " changes its component "
-                        + all.get(position).name() + " each time that it runs, and it runs again whenever the record"
-                        + " is copied or moved. Compute the value in a static factory method, and let the constructor"
-                        + " store it.");
+            if (!same(components[assigned.get(i)], all.get(assigned.get(i)).of(value))) {
+                restore(value, components, assigned.get(i));
             }
         }
         return value;
+    }
+
+    private void restore(Object value, Object[] components, int position) {
+        RecordFields.of(owner).ifPresent(fields -> fields.fill(value, components, i -> i == position));
+        Object given = components[position];
+        // An accessor may copy a collection's elements, which need not be equal to their copies.
+        if (!same(given, all.get(position).of(value)) && !(given instanceof Collection || given instanceof Map)) {
+            throw new IllegalPlan("The constructor of " + owner.getName() + " changes its component "
+                    + all.get(position).name()
+                    + " whenever the record is copied or moved, and its accessor or this JVM keeps Rondo from undoing that."
+                    + " Compute the value in a static factory method, and let the constructor store it.");
+        }
     }
 
     /**
@@ -88,10 +103,15 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
             return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
         } else if (one instanceof Float left && other instanceof Float right) {
             return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
+        } else if (Objects.equals(one, other)) {
+            return true;
+        } else if (one instanceof List<?> left && other instanceof List<?> right) {
+            Iterator<?> rights = right.iterator();
+            return left.size() == right.size() && left.stream().allMatch(element -> same(element, rights.next()));
+        } else if (one instanceof Record && one.getClass().isInstance(other)) {
+            return of(one.getClass()).orElseThrow().all.stream().allMatch(part -> same(part.of(one), part.of(other)));
         }
-        return one instanceof BigDecimal left && other instanceof BigDecimal right
-                ? left.compareTo(right) == 0
-                : Objects.equals(one, other);
+        return one instanceof BigDecimal left && other instanceof BigDecimal right && left.compareTo(right) == 0;
     }
 
     private Object construct(Object[] components) {
@@ -195,8 +215,8 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
         for (int i = 0; i < components.length; i++) {
             RecordComponent component = components[i];
             if (!stored.get(i)
-                    && !component.getType().isRecord()
-                    && ImmutableTypes.isImmutableType(component.getType())) {
+                    && (ImmutableTypes.isImmutableType(component.getType())
+                            || List.of(List.class, Set.class, Map.class).contains(component.getType()))) {
                 assigned.add(i);
             }
             all.add(new Property(
@@ -210,7 +230,7 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        return new Properties(all, builder(type.getDeclaredConstructor(types)), List.copyOf(assigned));
+        return new Properties(type, all, builder(type.getDeclaredConstructor(types)), List.copyOf(assigned));
     }
 
     /** Kotlin gives each property of the primary constructor a method component1, component2 and so on. */
@@ -242,7 +262,7 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
                     fields.get(i).isAnnotationPresent(Descending.class),
                     getter(method)));
         }
-        return Optional.of(new Properties(all, builder(type.getDeclaredConstructor(types))));
+        return Optional.of(new Properties(type, all, builder(type.getDeclaredConstructor(types)), List.of()));
     }
 
     private static Optional<Method> component(Class<?> type, int number) {
@@ -282,7 +302,7 @@ record Properties(List<Property> all, MethodHandle constructor, List<Integer> as
         }
         return hasFurtherState(type, fields)
                 ? Optional.empty()
-                : Optional.of(new Properties(all, builder(constructors[0])));
+                : Optional.of(new Properties(type, all, builder(constructors[0]), List.of()));
     }
 
     /** Prefers the method, since a specialised subclass, as tuples have them, leaves the field empty. */

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -224,18 +225,65 @@ class CodecsTest {
         }
     }
 
-    @Test
-    void aConstructorThatWouldChangeAComponentAgainIsRefused() {
-        assertChangesAgain(Taxed.class, new Taxed("a", 100), "cents");
-        assertChangesAgain(Tagged.class, new Tagged("a"), "name");
+    /** Refuses what it makes. */
+    record Pseudonym(String address) {
+        Pseudonym {
+            address = address.substring(address.indexOf('@'), address.length() - 1)
+                    .substring(1);
+        }
     }
 
-    private static <T> void assertChangesAgain(Class<T> type, T record, String component) {
-        for (Codec<T> codec : List.of(Codecs.key(type), Codecs.value(type))) {
-            byte[] bytes = encode(codec, record);
+    record Nested(Taxed taxed, List<String> trail) {
+        Nested {
+            taxed = new Taxed(taxed.shop(), taxed.cents());
+            trail = Stream.concat(trail.stream(), Stream.of("made")).toList();
+        }
+    }
+
+    @Test
+    void whatAConstructorHasDerivedComesBack() {
+        assertComesBack(Taxed.class, new Taxed("a", 100));
+        assertComesBack(Tagged.class, new Tagged("a"));
+        assertComesBack(Pseudonym.class, new Pseudonym("ann@example.org"));
+        Nested nested = new Nested(new Taxed("a", 100), List.of());
+        assertComesBack(Nested.class, nested);
+        assertEquals(nested, Codecs.value(Nested.class).copy(nested));
+    }
+
+    record Amount(BigDecimal value) {}
+
+    record Rounded(Amount amount, List<BigDecimal> parts) {
+        Rounded {
+            amount = new Amount(amount.value().setScale(2, RoundingMode.HALF_UP));
+            parts = parts.stream()
+                    .map(part -> part.setScale(2, RoundingMode.HALF_UP))
+                    .toList();
+        }
+    }
+
+    @Test
+    void aConstructorRestoresTheScalesThatAKeyLoses() {
+        assertComesBack(Rounded.class, new Rounded(new Amount(BigDecimal.TEN), List.of(BigDecimal.ONE)));
+    }
+
+    record Shifted(int value) {
+        Shifted {
+            value *= 2;
+        }
+
+        @Override
+        public int value() {
+            return value + 1;
+        }
+    }
+
+    @Test
+    void aComponentThatBothItsConstructorAndItsAccessorChangeIsRefused() {
+        for (Codec<Shifted> codec : List.of(Codecs.key(Shifted.class), Codecs.value(Shifted.class))) {
+            byte[] bytes = encode(codec, new Shifted(3));
             String refusal =
                     assertThrows(IllegalPlan.class, () -> decode(codec, bytes)).getMessage();
-            assertTrue(refusal.contains(type.getName() + " changes its component " + component), refusal);
+            assertTrue(refusal.contains(Shifted.class.getName() + " changes its component value"), refusal);
         }
     }
 

@@ -1,0 +1,70 @@
+package io.rondo.engine.data.codec;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/**
+ * Fills a record's fields past its constructor. Reflection does not allow that, so this takes the JDK's own lookup from
+ * the factory that {@code jdk.unsupported} offers to serialisers. It is first used when a constructor has changed a value
+ * that it made itself, so other programs do not depend on it.
+ *
+ * @param blank calls no constructor but that of Object
+ * @param setters by component; each takes two Objects
+ */
+record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
+    private static final int TRUSTED = -1;
+
+    private static final ClassValue<Optional<RecordFields>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Optional<RecordFields> computeValue(Class<?> type) {
+            try {
+                Lookup lookup = (Lookup) unchecked(
+                                Lookup.class, Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class))
+                        .newInstance(Object.class, null, TRUSTED);
+                List<MethodHandle> setters = new ArrayList<>();
+                for (RecordComponent component : type.getRecordComponents()) {
+                    setters.add(lookup.findSetter(type, component.getName(), component.getType())
+                            .asType(MethodType.methodType(void.class, Object.class, Object.class)));
+                }
+                return Optional.of(new RecordFields(unchecked(type, Object.class.getConstructor()), setters));
+            } catch (ReflectiveOperationException | RuntimeException denied) {
+                return Optional.empty();
+            }
+        }
+    };
+
+    /** Empty if this JVM does not allow it. */
+    static Optional<RecordFields> of(Class<?> record) {
+        return KNOWN.get(record);
+    }
+
+    private static Constructor<?> unchecked(Class<?> type, Constructor<?> called) throws ReflectiveOperationException {
+        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+        return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, called);
+    }
+
+    /** @param record one that nobody else has seen yet; null for a new one */
+    Object fill(Object record, Object[] components, IntPredicate which) {
+        try {
+            Object filled = record == null ? blank.newInstance() : record;
+            for (int i = 0; i < components.length; i++) {
+                if (which.test(i)) {
+                    setters.get(i).invokeExact(filled, components[i]);
+                }
+            }
+            return filled;
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
