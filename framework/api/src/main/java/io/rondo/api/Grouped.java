@@ -98,8 +98,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     }
 
     /**
-     * Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4. To find them,
-     * this and {@link #denseRank} call the ordering function a second time for each value.
+     * Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4.
      */
     default <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
         throw LaterSteps.missing(this, "rank");

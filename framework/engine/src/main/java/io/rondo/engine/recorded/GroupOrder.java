@@ -11,8 +11,12 @@ import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
 import java.util.List;
 
-/** Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank. */
-record GroupOrder(Function1<Object, Object> rank, boolean descending) {
+/**
+ * Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank.
+ *
+ * @param tiesApart whether a reducer is called for each rank within a group
+ */
+record GroupOrder(Function1<Object, Object> rank, boolean descending, boolean tiesApart) {
     private sealed interface CompositeKey {
         Object key();
     }
@@ -26,12 +30,12 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending) {
         return descending ? "sortedByDescending" : "sortedBy";
     }
 
-    Codec<Object> keys(DataType keyType) {
+    Codec<Object> wholeKeys(DataType keyType) {
         DataType rankType = ResultTypes.of(rank, verb());
         Orders.codec(rankType, verb());
         DataType composite =
                 new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
-        return Codecs.grouped(Codecs.key(composite), List.of("key"));
+        return Codecs.key(composite);
     }
 
     /** Emits a record under its composite key. */

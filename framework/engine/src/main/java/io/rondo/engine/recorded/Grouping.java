@@ -92,6 +92,12 @@ record Grouping(
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, order, between);
     }
 
+    /** The reducer then finds the groups and their parts itself. */
+    Grouping withTiesApart() {
+        GroupOrder apart = new GroupOrder(order.rank(), order.descending(), true);
+        return new Grouping(combiner, partitioner, totalOrder, reducers, components, apart, null);
+    }
+
     Grouping ofWholeKeys() {
         return new Grouping(combiner, partitioner, totalOrder, reducers, List.of(), order, split);
     }
@@ -131,7 +137,8 @@ record Grouping(
     }
 
     ShuffleFormat format(DataType keyType, Codec<Object> values) {
-        Codec<Object> keys = order == null ? Codecs.shuffleKey(keyType) : order.keys(keyType);
+        Codec<Object> keys =
+                order == null ? Codecs.shuffleKey(keyType) : Codecs.grouped(order.wholeKeys(keyType), List.of("key"));
         if (totalOrder && !keys.ordered()) {
             throw new IllegalPlan("sorted() needs keys with an order, and " + keyType
                     + " has none that Rondo knows. Use a standard type or a record of standard types as the key.");
@@ -143,6 +150,7 @@ record Grouping(
                 Optional.ofNullable(
                         order == null || partitioner == null ? partitioner : GroupOrder.ofOwnKeys(partitioner)),
                 totalOrder,
-                reducers);
+                reducers,
+                order != null && order.tiesApart() ? Optional.of(order.wholeKeys(keyType)) : Optional.empty());
     }
 }

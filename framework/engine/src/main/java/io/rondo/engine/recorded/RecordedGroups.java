@@ -70,7 +70,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     }
 
     private Grouped<K, V> sortedBy(Function1<? super V, ?> order, boolean descending) {
-        GroupOrder sort = new GroupOrder((Function1<Object, Object>) order, descending);
+        GroupOrder sort = new GroupOrder((Function1<Object, Object>) order, descending, false);
         Refusals.requireArgument(order, sort.verb());
         return choose(sort.verb(), grouping.sortedBy(sort));
     }

@@ -1,9 +1,7 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.api.Function1;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -21,32 +19,6 @@ interface Window {
         @Override
         public Object next(Object value) {
             return ++rows;
-        }
-    }
-
-    final class Rank implements Window {
-        private final Function1<Object, Object> sortKey;
-        private final Comparator<Object> order;
-        private final boolean dense;
-        private Object previous;
-        private long rows;
-        private long rank;
-
-        /** @param sortKey gives what a value was sorted by, as an object that may be kept */
-        Rank(Function1<Object, Object> sortKey, Comparator<Object> order, boolean dense) {
-            this.sortKey = sortKey;
-            this.order = order;
-            this.dense = dense;
-        }
-
-        @Override
-        public Object next(Object value) throws Exception {
-            Object current = sortKey.apply(value);
-            if (++rows == 1 || order.compare(previous, current) != 0) {
-                rank = dense ? rank + 1 : rows;
-                previous = current;
-            }
-            return rank;
         }
     }
 

@@ -6,14 +6,11 @@ import io.rondo.api.Function2;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.Copies;
-import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Statistics;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.StepTypes;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,15 +37,15 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
 
     /** @param dense whether equal values leave no gap after them */
     <K, R> Dataset<K, R> rank(boolean dense) {
-        GroupOrder order = groups.grouping().order();
-        if (order == null) {
+        if (groups.grouping().order() == null) {
             throw new IllegalPlan(verb + " must know which values sort alike, and cannot see the components of their"
                     + " keys. Form the groups with groupBy(function).sortedBy(function).");
         }
-        DataType type = ResultTypes.of(order.rank(), order.verb());
-        Comparator<Object> comparator = Orders.comparator(type, order.verb());
-        UnaryOperator<Object> copy = Copies.of(type);
-        return over(() -> new Window.Rank(value -> copy.apply(order.rank().apply(value)), comparator, dense), null);
+        Function2<Object, Object, Boolean> split = groups.grouping().split();
+        return reduced(
+                groups.with(groups.grouping().withTiesApart()),
+                () -> new RankReducer(function(), split, groups.input(), dense),
+                split);
     }
 
     <K, R> Dataset<K, R> lag(int distance) {
@@ -75,18 +72,27 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
      * @param windows makes a window for each group
      * @param functions the user's objects that the windows call
      */
-    @SuppressWarnings("unchecked") // the API's signatures have checked the types
     private <K, R> Dataset<K, R> over(Supplier<Window> windows, Object functions) {
-        Function2<Object, Object, Object> function = (Function2<Object, Object, Object>) result;
+        Function2<Object, Object, Object> function = function();
         Reducer<Object, Object, Object, Object> reducer = (key, values, out) -> {
             Window window = windows.get();
             for (Object value : values) {
                 out.emit(key, function.apply(value, window.next(value)));
             }
         };
+        return reduced(groups, () -> reducer, functions);
+    }
+
+    @SuppressWarnings("unchecked") // the API's signatures have checked the types
+    private Function2<Object, Object, Object> function() {
+        return (Function2<Object, Object, Object>) result;
+    }
+
+    private <K, R> Dataset<K, R> reduced(
+            GroupSteps steps, Supplier<Reducer<Object, Object, Object, Object>> reducer, Object functions) {
         StepTypes types = groups.input().types().withValues(() -> ResultTypes.of(result, verb));
         return new RecordedDataset<>(
-                groups.reduce(verb, () -> reducer, Code.KEEPS_KEYS, types, new Object[] {result, functions})
+                steps.reduce(verb, reducer, Code.KEEPS_KEYS, types, new Object[] {result, functions})
                         .repeatingKeys());
     }
 }

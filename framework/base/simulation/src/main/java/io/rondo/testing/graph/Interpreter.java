@@ -173,9 +173,6 @@ final class Interpreter {
         Object sum = null;
         for (int at = 0; at < rows.size(); at++) {
             Row row = rows.get(at);
-            if (step.kind == Kind.RANK || step.kind == Kind.DENSE_RANK) {
-                call(step.order, row.value); // once more, as Grouped.rank says
-            }
             rank = at == 0 || row.place != rows.get(at - 1).place ? at + 1 : rank;
             Object term = step.kind == Kind.RUNNING ? call(step.measures.get(0).of(), row.value) : null;
             sum = term == null ? sum : sum == null ? term : Statistic.plus(sum, term);

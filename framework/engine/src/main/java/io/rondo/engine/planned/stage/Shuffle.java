@@ -61,12 +61,12 @@ public record Shuffle(
      * @param choices gives the choice of a planning stage, by its first operator
      */
     public ShuffleShape<Object, Object> sending(IntFunction<byte[]> choices) {
-        return shape(planner == Operator.NONE ? boundaries : KeyRanges.decode(choices.apply(planner)));
+        return shape(format.keys(), planner == Operator.NONE ? boundaries : KeyRanges.decode(choices.apply(planner)));
     }
 
     /** How a task decodes and groups a partition. */
     public ShuffleShape<Object, Object> receiving() {
-        return shape(List.of());
+        return shape(format.receivedKeys().orElse(format.keys()), List.of());
     }
 
     /**
@@ -76,8 +76,7 @@ public record Shuffle(
         return new ShuffleShape<>(BYTES, BYTES, Optional.empty(), Optional.empty(), List.of(), partitions);
     }
 
-    private ShuffleShape<Object, Object> shape(List<byte[]> ranges) {
-        return new ShuffleShape<>(
-                format.keys(), format.values(), format.fold(), format.partitioner(), ranges, partitions);
+    private ShuffleShape<Object, Object> shape(Codec<Object> keys, List<byte[]> ranges) {
+        return new ShuffleShape<>(keys, format.values(), format.fold(), format.partitioner(), ranges, partitions);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * How the records of a shuffle are encoded, folded and partitioned.
  *
  * @param partitions 0 if the engine chooses their number
+ * @param receivedKeys the same encoding with smaller groups, if the receiver wants those
  */
 public record ShuffleFormat(
         Codec<Object> keys,
@@ -18,7 +19,18 @@ public record ShuffleFormat(
         Optional<Combiner<Object>> fold,
         Optional<Partitioner<Object>> partitioner,
         boolean totalOrder,
-        int partitions) {
+        int partitions,
+        Optional<Codec<Object>> receivedKeys) {
+    public ShuffleFormat(
+            Codec<Object> keys,
+            Codec<Object> values,
+            Optional<Combiner<Object>> fold,
+            Optional<Partitioner<Object>> partitioner,
+            boolean totalOrder,
+            int partitions) {
+        this(keys, values, fold, partitioner, totalOrder, partitions, Optional.empty());
+    }
+
     /** Partitioned by the hash of the keys, without a fold. */
     public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values) {
         return new ShuffleFormat(keys, values, Optional.empty(), Optional.empty(), false, 0);
