@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.Args;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.RejectLimit;
+import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs that could tell a batch from a stream, or a task from the whole job, give what a Java stream gives. */
@@ -73,8 +77,56 @@ class OneMeaningTest {
         private final long[] id = new long[1];
     }
 
-    static final class Tally {
+    static class Tally {
         long rows;
+
+        long next() {
+            return ++rows;
+        }
+
+        boolean isEven() {
+            return next() % 2 == 0;
+        }
+    }
+
+    static final class Numbering implements Function1<Row, Hit> {
+        private static final long serialVersionUID = 1L;
+        private long rows;
+
+        @Override
+        public Hit apply(Row row) {
+            return new Hit(++rows);
+        }
+    }
+
+    /** Its position starts anew with each text, and its count does not reach a result. */
+    static final class Parser {
+        private int at;
+        private long texts;
+        private long last;
+
+        long number(String text) {
+            texts++;
+            last = 0;
+            for (at = 1; at < text.length(); at++) {
+                last = 10 * last + text.charAt(at) - '0';
+            }
+            return last;
+        }
+    }
+
+    static final class Locating implements Mapper<Long, Hit, Long, Hit> {
+        private TaskContext context;
+
+        @Override
+        public void setup(TaskContext given) {
+            context = given;
+        }
+
+        @Override
+        public void map(Long key, Hit hit, Emitter<Long, Hit> out) {
+            out.emit(key, context.input().endsWith("rows.csv") && context.inputOffset() == key ? hit : new Hit(0));
+        }
     }
 
     static final class Remembering implements Mapper<Long, Row, Long, Row> {
@@ -115,6 +167,17 @@ class OneMeaningTest {
         RUNNING_TOTAL(SUM_OF_IDS),
         NUMBERING_IN_A_FIELD(SUM_OF_IDS),
         CONSTANT_AROUND_A_COUNTER(VALID),
+        NUMBERING_IN_A_METHOD(SUM_OF_IDS),
+        NUMBERING_IN_A_CLASS(SUM_OF_IDS),
+        NUMBERING_WITH_REJECTS(SUM_OF_IDS),
+        NUMBERING_BEFORE_A_MAPPER(SUM_OF_IDS),
+        NUMBERING_IN_A_JOIN(SUM_OF_IDS),
+        NUMBERING_IN_A_JOIN_OF_GROUPS(SUM_OF_IDS),
+        NUMBERING_IN_A_COGROUP(SUM_OF_IDS),
+        NUMBERING_OF_GROUPS(SUM_OF_IDS),
+        NUMBERING_OF_AGGREGATES(SUM_OF_IDS),
+        NUMBERING_IN_A_WINDOW(SUM_OF_IDS),
+        EVERY_SECOND_BY_A_METHOD(ROWS / 2 * (ROWS / 2 + 1L)),
         FIRST_OF_EACH(7);
 
         final long expected;
@@ -175,6 +238,30 @@ class OneMeaningTest {
                     counted(rows.map(Hit::of)
                             .filter(hit -> next.incrementAndGet() > 0)
                             .filter(Hit::isValid));
+                case NUMBERING_IN_A_METHOD -> added(rows.map(row -> new Hit(tally.next())));
+                case NUMBERING_IN_A_CLASS -> added(rows.map(new Numbering()));
+                case NUMBERING_WITH_REJECTS -> {
+                    var both = rows.mapWithRejects(
+                            row -> new Hit(++total[0]), RejectLimit.ofCount(5), NumberFormatException.class);
+                    yield added(both.accepted()
+                            .union(both.rejects().map(reject -> new Hit(0)).keyBy(Hit::id)));
+                }
+                case NUMBERING_BEFORE_A_MAPPER ->
+                    added(rows.map(row -> new Hit(++total[0])).map(Locating.class));
+                case NUMBERING_IN_A_JOIN ->
+                    added(rows.join(rows, Row::id, Row::id, (row, same) -> new Hit(++total[0])));
+                case NUMBERING_IN_A_JOIN_OF_GROUPS ->
+                    added(rows.groupBy(Row::id).count().join(rows.keyBy(Row::id), (one, row) -> new Hit(++total[0])));
+                case NUMBERING_IN_A_COGROUP ->
+                    added(rows.keyBy(Row::id).cogroup(rows.keyBy(Row::id), (left, right) -> new Hit(++total[0])));
+                case NUMBERING_OF_GROUPS -> added(rows.groupBy(Row::id).mapGroups(group -> new Hit(++total[0])));
+                case NUMBERING_OF_AGGREGATES ->
+                    added(rows.groupBy(Row::id)
+                            .aggregate(sum(Row::id), count(Row::id), (ids, all) -> new Hit(++total[0])));
+                case NUMBERING_IN_A_WINDOW ->
+                    added(rows.groupBy(row -> row.id % 7).sortedBy(Row::id).rank((row, place) -> new Hit(++total[0])));
+                case EVERY_SECOND_BY_A_METHOD ->
+                    added(rows.filter(row -> tally.isEven()).map(row -> new Hit(row.id)));
                 case FIRST_OF_EACH -> counted(rows.map(row -> row.id % 7).filter(seen::add));
             };
         }
@@ -205,6 +292,55 @@ class OneMeaningTest {
         assertEquals(List.of("" + habit.expected), run(Habits.class, habit, "8k"), "in several");
     }
 
+    /** Writes the rows' numbers, into as many files as it has tasks. */
+    public static final class Counters implements Program {
+        private static long rows;
+
+        private static long next() {
+            return ++rows;
+        }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            Parser parser = new Parser();
+            Function1<Row, Long> number =
+                    switch (args.get(2)) {
+                        case "static object" -> row -> CALLS.incrementAndGet();
+                        case "static field" -> row -> ++rows;
+                        case "static method" -> row -> next();
+                        case "statistics" ->
+                            row -> {
+                                next();
+                                return row.id;
+                            };
+                        default -> row -> parser.number(row.text);
+                    };
+            plan.read(Csv.rows(args.get(0), Row.class)).map(number).write(Text.values(args.get(1)));
+        }
+    }
+
+    /** The local runner's tasks take turns, so a static counter would be right there in several too. */
+    @ParameterizedTest
+    @CsvSource({"static object,true", "static field,true", "static method,true", "statistics,false", "scratch,false"})
+    void onlyACountThatReachesTheResultNeedsOneTask(String counter, boolean inOneTask) throws Exception {
+        TestJob job = TestJob.of(Counters.class, directory.resolve("rows.csv"), directory.resolve("out"), counter)
+                .setting("rondo.split-size", "8k");
+        assertEquals(inOneTask, LocalJobRunner.run(job).files().get("main").size() == 1);
+    }
+
+    @Test
+    void aRankAsksForEachOrderOnce() throws Exception {
+        CALLS.set(0);
+        List<String> ranks = run(Sorts.class, "ranks", "8k");
+        assertEquals(ROWS, CALLS.get());
+        assertEquals(Set.of("1", "1001"), Set.copyOf(ranks));
+    }
+
+    @Test
+    void aRankBeginsAgainInEachPartOfAGroup() throws Exception {
+        assertEquals(List.of("1", "1", "3", "3", "1", "2", "2", "2"), run(Sorts.class, "ranks of parts", "1m"));
+    }
+
     public static final class Sorts implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -223,6 +359,19 @@ class OneMeaningTest {
                                     .sortedBy(Hit::id)
                                     .filter(hit -> hit != none);
                         }
+                        case "ranks" ->
+                            rows.groupBy(row -> row.id > 2000 ? 1L : 0L)
+                                    .sortedBy(row -> {
+                                        CALLS.incrementAndGet();
+                                        return row.id > 1000;
+                                    })
+                                    .rank((row, place) -> new Hit(place));
+                        case "ranks of parts" ->
+                            rows.filter(row -> row.id < 9)
+                                    .groupBy(row -> 0L)
+                                    .sortedBy(row -> row.id / 3)
+                                    .splitWhen((row, next) -> next.id == 5)
+                                    .rank((row, place) -> new Hit(place));
                         case "folds" -> rows.map(Hit::of).groupBy(hit -> 0L).fold(Hit::plus);
                         case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
                         default ->

@@ -9,6 +9,8 @@ import static io.rondo.testing.graph.Values.digest;
 import static io.rondo.testing.graph.Values.shopOf;
 
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.testing.graph.Code.Role;
 import io.rondo.testing.graph.Values.Basket;
@@ -153,7 +155,23 @@ final class AwkwardCode {
         return List.of(
                 map("next[0]++", Object.class, Long.class, value -> next[0]++),
                 map("incrementAndGet", Object.class, Long.class, value -> last.incrementAndGet()),
-                map("++bean.total", Object.class, Item.class, value -> new Item("Bo", ++bean.total)));
+                map("++bean.total", Object.class, Item.class, value -> new Item("Bo", ++bean.total)),
+                map("bean.next", Object.class, Long.class, value -> bean.next()));
+    }
+
+    /** For a step of groups or of two values. */
+    static Code runningCount(boolean ofGroups) {
+        Tally bean = new Tally();
+        Function1<Object, Long> ofOne = group -> bean.next();
+        Function2<Object, Object, Long> ofTwo = (left, right) -> bean.next();
+        return new Code(
+                ofGroups ? Role.GROUP : Role.OUTER_PAIR,
+                "bean.next",
+                Object.class,
+                Object.class,
+                null,
+                Long.class,
+                ofGroups ? ofOne : ofTwo);
     }
 
     static List<Code> seenSets() {

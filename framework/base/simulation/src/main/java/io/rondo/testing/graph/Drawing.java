@@ -113,7 +113,16 @@ final class Drawing {
                 Kind move = pick(List.of(Kind.SORTED_BY, Kind.RECORDS, Kind.SEMI_JOIN));
                 yield apply(both.second(), move == Kind.SEMI_JOIN ? ofTwo(move, made, pick(open)) : step(move, made));
             }
-            case RUNNING_COUNT -> keyBy(Catalogue.DIGEST, apply(pick(AwkwardCode.runningCounts()), rows));
+            case RUNNING_COUNT -> {
+                Kind kind = oneIn(2)
+                        ? Kind.MAP
+                        : pick(List.of(Kind.JOIN, Kind.LEFT_JOIN, Kind.COGROUP, Kind.MAP_GROUPS, Kind.RANK));
+                yield keyBy(
+                        Catalogue.DIGEST,
+                        kind == Kind.MAP
+                                ? apply(pick(AwkwardCode.runningCounts()), rows)
+                                : calling(AwkwardCode.runningCount(kind == Kind.MAP_GROUPS), step(kind, rows)));
+            }
             case SEEN_SET ->
                 apply(pick(AwkwardCode.seenSets()), keyBy(Catalogue.DIGEST, apply(Catalogue.DIGEST, rows)));
             case CAPTURED_SCRATCH -> together(AwkwardCode.capturedScratch(), rows, false);

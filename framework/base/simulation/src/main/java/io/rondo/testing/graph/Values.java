@@ -84,6 +84,10 @@ final class Values {
         String shop;
         long total;
 
+        long next() {
+            return ++total;
+        }
+
         Tally set(String newShop, long newTotal) {
             shop = newShop;
             total = newTotal;

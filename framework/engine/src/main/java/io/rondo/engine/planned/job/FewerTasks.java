@@ -3,6 +3,7 @@ package io.rondo.engine.planned.job;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -39,6 +40,23 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
             }
         }
         return merged;
+    }
+
+    /** Merges all splits of the inputs that one task must read, in any job. */
+    static void readAlone(JobPlan plan, List<ObjectStep> objectSteps, List<List<InputSplit>> byInput) {
+        for (ObjectStep found : objectSteps) {
+            if (found.alone()
+                    && plan.steps().get(found.step()).action() instanceof Action.Read read
+                    && byInput.get(read.input()).size() > 1) {
+                List<InputSplit> splits = byInput.get(read.input());
+                List<InputSplit> one = merge(read.input(), splits, 1);
+                if (splits.get(0).ofSource().isEmpty() && one.get(0).slices().size() <= InputSplitter.MAX_SLICES) {
+                    byInput.set(read.input(), one);
+                } else {
+                    found.warnOfLostPlaces();
+                }
+            }
+        }
     }
 
     private boolean readsColumns(Step read) {

@@ -42,7 +42,7 @@ public final class InputSplitter {
     private static final int GROWTH = 4;
 
     /** Limits the size of a split's description. */
-    private static final int MAX_SLICES = 2_000;
+    static final int MAX_SLICES = 2_000;
 
     /** A tiny split size gives each small file a task, and not each of its bytes. */
     private static final int MIN_SLICE_BYTES = 8 << 10;

@@ -249,6 +249,7 @@ public final class JobPlanner {
         PlanEffects effects = new PlanEffects(plan);
         CopiedConstants.refuse(plan, effects);
         List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
+        FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(plan, byInput, objectSteps, request);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());

@@ -46,6 +46,7 @@ public final class SizeEstimates {
             long foldBuffer,
             List<ObjectStep> objectSteps) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
+        long limit = broadcastLimit;
         List<BitSet> inputs = new ArrayList<>();
         List<Estimate> estimates = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -62,14 +63,19 @@ public final class SizeEstimates {
                 above.or(inputs.get(input));
             }
             inputs.add(above);
-            int partitions = reducers.orFor(
-                    above.stream().mapToLong(input -> inputBytes[input]).sum());
+            boolean alone = ObjectStep.isAlone(step.id(), objectSteps);
+            // A broadcast would join in each task of the other side.
+            limit = alone && step.action() instanceof Action.Join ? 0 : limit;
+            int partitions = alone
+                    ? 1
+                    : reducers.orFor(
+                            above.stream().mapToLong(input -> inputBytes[input]).sum());
             steps.add(new JobSizes.StepSize((long) estimates.get(step.id()).bytes, partitions, List.of()));
         }
         return new JobSizes(
                 splits.stream().map(List::size).toList(),
                 steps,
-                broadcastLimit,
+                limit,
                 (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
                 MERGE_WIDTH,
                 true,

@@ -49,9 +49,9 @@ public record JobSizes(
         return new JobSizes(splits, others, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters, objectSteps);
     }
 
-    /** Whether all records of a step must go through one task. */
+    /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */
     boolean isAlone(Step step) {
-        return objectSteps.stream().anyMatch(found -> found.step() == step.id() && found.alone());
+        return !step.action().movesRecords() && ObjectStep.isAlone(step.id(), objectSteps);
     }
 
     /** Whether the keys of a side of so many bytes may filter the other side. */
@@ -61,6 +61,8 @@ public record JobSizes(
 
     /** The number of partitions of a step's shuffle. */
     public int partitions(int step, ShuffleFormat format) {
-        return format.partitions() > 0 ? format.partitions() : steps.get(step).partitions;
+        return format.partitions() > 0 && !ObjectStep.isAlone(step, objectSteps)
+                ? format.partitions()
+                : steps.get(step).partitions;
     }
 }

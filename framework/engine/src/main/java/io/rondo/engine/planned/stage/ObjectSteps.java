@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  *       objects.
  *   <li>A step compares references. It takes objects, as do all back to the first whose function gave a key or value.
  *   <li>A step counts its records. Its records go through one task, from the first step on that the rules above tie to it.
+ *       If a step of that task needs their places in a file, which a shuffle would lose, it reads them too.
  * </ol>
  *
  * The first two look only at steps with no shuffle or join between them, since no object passes one.
@@ -44,10 +45,13 @@ public final class ObjectSteps {
         needed.forEach(steps::examine);
         // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
         for (Step step : needed) {
-            if (mayCount(step) && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
+            if (mayCount(step)
+                    && effects.of(step).leavesTrace()
+                    && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
                 steps.isolate(step, step.shown() + " depends on the records before");
             }
         }
+        needed.forEach(steps::keepPlaces);
         return List.copyOf(steps.found.values());
     }
 
@@ -75,14 +79,18 @@ public final class ObjectSteps {
                         && gather.reducer().isEmpty());
     }
 
-    /** A mapper's state belongs to its task, as in Hadoop. */
+    /** The state of a mapper or reducer belongs to its task, as in Hadoop, and so does that in a partition of the user's. */
     private static boolean mayCount(Step step) {
-        Form form = Layouts.formOf(step.action());
-        return form instanceof Form.MapValue
-                || form instanceof Form.MapWithKey
-                || form instanceof Form.FlatMap
-                || form instanceof Form.Filter
-                || form instanceof Form.KeyBy;
+        if (step.action() instanceof Action.Gather gather) {
+            return gather.reducer().isPresent()
+                    && gather.code() != Action.Code.USER
+                    && gather.format().partitioner().isEmpty();
+        }
+        return step.action() instanceof Action.Join
+                || (step.action() instanceof Action.Each each
+                        && each.code() != Action.Code.USER
+                        && !step.functions().isEmpty()
+                        && !Layouts.isStart(step));
     }
 
     /** Marks the ways to a step from those earlier ones of its task that pass the test. */
@@ -103,8 +111,50 @@ public final class ObjectSteps {
                 sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
             Step step = plan.steps().get(id);
             if (mayCount(step) || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
-                found.put(id, new ObjectStep(id, true, cause));
+                intoOneTask(step, cause);
             }
+        }
+    }
+
+    /** The shuffle of an aggregate, and those into whose tasks a join may be merged, get one partition. */
+    private void intoOneTask(Step step, String cause) {
+        boolean finishes = Layouts.formOf(step.action()) instanceof Form.Finish;
+        found.put(step.id(), new ObjectStep(step.id(), !finishes, cause));
+        if (finishes || step.action() instanceof Action.Join) {
+            for (int input : step.inputs()) {
+                Step head = plan.steps().get(input);
+                while (head.action() instanceof Action.Each each && each.code() == Action.Code.KEEPS_KEYS) {
+                    head = plan.steps().get(head.inputs().get(0));
+                }
+                if (head.action() instanceof Action.Join
+                        || (head.action() instanceof Action.Gather gather
+                                && gather.format().partitioner().isEmpty()
+                                && (finishes || gather.format().isHashed()))) {
+                    intoOneTask(head, cause);
+                }
+            }
+        }
+    }
+
+    private void keepPlaces(Step asking) {
+        if (!(Layouts.formOf(asking.action()) instanceof Form.Rejects)
+                && !(asking.action() instanceof Action.Each each
+                        && each.code() == Action.Code.USER
+                        && effects.of(asking).asksForInput())) {
+            return;
+        }
+        List<Step> task = sameTask(asking, step -> true).stream()
+                .mapToObj(plan.steps()::get)
+                .toList();
+        ObjectStep counting = task.stream()
+                .map(step -> found.get(step.id()))
+                .filter(step -> step != null && step.alone())
+                .findFirst()
+                .orElse(null);
+        if (counting != null && task.stream().anyMatch(step -> step.action() instanceof Action.Union)) {
+            counting.warnOfLostPlaces();
+        } else if (counting != null && task.get(0).action() instanceof Action.Read) {
+            found.put(task.get(0).id(), new ObjectStep(task.get(0).id(), true, counting.cause()));
         }
     }
 

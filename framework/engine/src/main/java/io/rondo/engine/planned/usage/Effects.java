@@ -16,6 +16,7 @@ public final class Effects {
     private String shared;
     private boolean changes;
     private boolean compares;
+    private boolean asksForInput;
     private boolean seen = true;
 
     Effects() {}
@@ -53,6 +54,11 @@ public final class Effects {
         return compares;
     }
 
+    /** Whether they may ask where in which file a record stood. */
+    public boolean asksForInput() {
+        return asksForInput || !seen;
+    }
+
     /** Whether all their code was seen. */
     public boolean isCertain() {
         return seen;
@@ -74,6 +80,10 @@ public final class Effects {
 
     void change() {
         changes = true;
+    }
+
+    void askForInput() {
+        asksForInput = true;
     }
 
     void compare() {

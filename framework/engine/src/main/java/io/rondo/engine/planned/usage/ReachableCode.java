@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.api.Program;
+import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
@@ -209,6 +210,8 @@ final class ReachableCode {
         Class<?> named = load(caller, call.owner);
         if (named.isArray() || KnownClasses.isOfJdk(named)) {
             KnownClasses.call(call.owner, call.name, effects);
+        } else if (named == TaskContext.class && call.name.startsWith("input")) {
+            effects.askForInput();
         } else if (!KnownClasses.isOfRondo(named)) {
             Callee callee = Callee.of(caller, call, null);
             add(callee);
