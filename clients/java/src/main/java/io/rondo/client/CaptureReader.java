@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Properties;
 import io.rondo.plan.bytes.ByteInput;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -11,9 +12,7 @@ import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +35,6 @@ final class CaptureReader {
     private final ClassLoader loader;
     private final List<Class<?>> classes = new ArrayList<>();
     private final Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
-    private final Map<Class<?>, Constructor<?>> constructors = new HashMap<>();
 
     private CaptureReader(byte[] bytes, ClassLoader loader) {
         this.in = new DataInputStream(new ByteArrayInputStream(bytes));
@@ -51,7 +49,7 @@ final class CaptureReader {
             throw new IllegalPlan(
                     "The class " + e.typeName() + " is not in the job's jars. Add its jar with --libjars or jars(…).",
                     e);
-        } catch (ReflectiveOperationException | IllegalArgumentException | ArrayStoreException e) {
+        } catch (ReflectiveOperationException | IllegalArgumentException | ArrayStoreException | ClassCastException e) {
             throw new IllegalPlan(
                     "What the lambda captures cannot be copied: " + (e.getCause() == null ? e : e.getCause())
                             + ". Declare collections as List, Set or Map.",
@@ -64,7 +62,7 @@ final class CaptureReader {
             case NULL -> null;
             case CODEC -> readWithCodec();
             case LAMBDA -> readLambda();
-            case RECORD -> canonicalConstructor(readClass()).newInstance(readAll(Object.class));
+            case RECORD -> Properties.of(readClass()).orElseThrow().build(readAll(Object.class));
             case ARRAY -> readAll(readClass());
             case COLLECTION -> readCollection();
             case MAP -> readMap();
@@ -100,18 +98,6 @@ final class CaptureReader {
         Method factory = owner.getDeclaredMethod("$deserializeLambda$", SerializedLambda.class);
         factory.setAccessible(true);
         return factory.invoke(null, lambda);
-    }
-
-    private Constructor<?> canonicalConstructor(Class<?> type) throws NoSuchMethodException {
-        Constructor<?> constructor = constructors.get(type);
-        if (constructor == null) {
-            constructor = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            constructors.put(type, constructor);
-        }
-        return constructor;
     }
 
     @SuppressWarnings("unchecked")

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Properties;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -12,7 +13,6 @@ import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -47,7 +48,7 @@ final class CaptureWriter {
     private final ByteOutput buffer = new ByteOutput(256);
     private final Map<Class<?>, Integer> classes = new HashMap<>();
     private final Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
-    private final Map<Class<?>, RecordComponent[]> components = new HashMap<>();
+
     private int depth;
 
     private CaptureWriter() {}
@@ -146,14 +147,14 @@ final class CaptureWriter {
                 .toArray());
     }
 
-    private void writeRecord(Object value) throws IOException, ReflectiveOperationException {
+    private void writeRecord(Object value) throws IOException {
         begin(CaptureKind.RECORD);
         writeClass(value.getClass());
-        RecordComponent[] all = components.computeIfAbsent(value.getClass(), Class::getRecordComponents);
-        out.writeInt(all.length);
-        for (RecordComponent component : all) {
-            component.getAccessor().setAccessible(true);
-            write(component.getAccessor().invoke(value));
+        List<Properties.Property> all =
+                Properties.of(value.getClass()).orElseThrow().all();
+        out.writeInt(all.size());
+        for (Properties.Property component : all) {
+            write(component.of(value));
         }
     }
 

@@ -76,6 +76,18 @@ class CaptureTest {
         }
     }
 
+    record Taxed(long cents) {
+        Taxed {
+            cents = cents * 121 / 100;
+        }
+    }
+
+    @Test
+    void aRecordKeepsWhatItsConstructorHasDerived() throws IOException {
+        Taxed taxed = new Taxed(100);
+        assertEquals(taxed, copied(() -> taxed));
+    }
+
     @Test
     void variablesKeepTheirTypes() throws IOException {
         int index = 1;

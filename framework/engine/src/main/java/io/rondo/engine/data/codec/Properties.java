@@ -33,7 +33,7 @@ import java.util.Set;
  * @param constructor takes the components as an {@code Object[]}
  * @param assigned the positions of those that the constructor may replace, and whose values can be compared
  */
-record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, List<Integer> assigned) {
+public record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, List<Integer> assigned) {
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
@@ -48,9 +48,9 @@ record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, 
     };
 
     /** @param get reads the component: takes an Object and returns an Object */
-    record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
+    public record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
         /** The component of a value. */
-        Object of(Object value) {
+        public Object of(Object value) {
             try {
                 return (Object) get.invokeExact(value);
             } catch (RuntimeException | Error e) {
@@ -65,7 +65,7 @@ record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, 
      * Makes a value again of the components that it had. The constructor runs, since it may make a list unmodifiable. If
      * it changes a component again, as by adding tax to a price, or refuses its own result, the fields get the components.
      */
-    Object build(Object[] components) {
+    public Object build(Object[] components) {
         Object value;
         try {
             value = construct(components);
@@ -125,7 +125,7 @@ record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, 
     }
 
     /** Empty if the class is none of these, or if its components are not all of its state. */
-    static Optional<Properties> of(Class<?> type) {
+    public static Optional<Properties> of(Class<?> type) {
         return KNOWN.get(type);
     }
 
