@@ -102,7 +102,7 @@ class OneMeaningTest {
     /** Its position starts anew with each text, and its count does not reach a result. */
     static final class Parser {
         private int at;
-        private long texts;
+        long texts;
         private long last;
 
         long number(String text) {
