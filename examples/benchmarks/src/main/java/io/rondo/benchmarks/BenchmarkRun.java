@@ -17,6 +17,7 @@ final class BenchmarkRun {
     private final SystemCommands systems;
     private final BenchmarkTable table;
     private final TpchTable tpch;
+    private final Optional<Baseline> baseline;
     private final RowRunner runner;
     private final BenchmarkReport report;
     private final Headlines headlines = new Headlines();
@@ -29,6 +30,7 @@ final class BenchmarkRun {
         KeptRuns kept = new KeptRuns(directory.resolve("runs-" + TpchInputs.text(options.scale())), options.resume());
         this.options = options;
         this.machine = machine;
+        this.baseline = options.baseline().map(other -> new Baseline(root, other));
         this.documents = documents;
         this.tpch = new TpchTable(directory, systems, options.scale());
         this.table = new BenchmarkTable(options, systems, tpch);
@@ -39,6 +41,9 @@ final class BenchmarkRun {
     /** Returns whether all rows ran and all results were equal. A row that fails does not stop the others. */
     boolean run() throws IOException, InterruptedException {
         Files.createDirectories(options.directory());
+        if (baseline.isPresent()) {
+            baseline.get().build(options.directory());
+        }
         for (String name : options.rows()) {
             try {
                 if (TpchTable.SUITES.contains(name)) {
@@ -60,7 +65,8 @@ final class BenchmarkRun {
         return right;
     }
 
-    private void runRow(BenchmarkRow row) throws IOException, InterruptedException {
+    private void runRow(BenchmarkRow own) throws IOException, InterruptedException {
+        BenchmarkRow row = baseline.map(other -> other.addTo(own)).orElse(own);
         runner.run(options.select(row));
         RowResult result = runner.result(row);
         System.out.println("## " + row.name() + "\n\n" + BenchmarkReport.section(result, Optional.of(machine)));
@@ -74,7 +80,8 @@ final class BenchmarkRun {
         RowRunner.remove(clusterData);
         try (StandingCluster cluster = new StandingCluster(clusterData);
                 StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
-            QuerySuite suite = tpch.suite(name, cluster, bucket);
+            QuerySuite own = tpch.suite(name, cluster, bucket);
+            QuerySuite suite = baseline.map(other -> other.addTo(own)).orElse(own);
             for (int query : options.queries()) {
                 for (BenchmarkRow row : suite.queries().getOrDefault(query, List.of())) {
                     try {

@@ -61,7 +61,7 @@ final class BenchmarkTable {
     private final Inputs inputs;
     private final SystemCommands systems;
     private final Optional<Path> text;
-    private final Optional<Path> baseline;
+
     private final double scale;
     private final TpchTable tpch;
     private final HadoopJars hadoop;
@@ -71,7 +71,7 @@ final class BenchmarkTable {
         this.inputs = new Inputs(directory);
         this.systems = systems;
         this.text = options.text();
-        this.baseline = options.baseline();
+
         this.scale = options.scale();
         this.tpch = tpch;
         this.hadoop = new HadoopJars(directory, systems);
@@ -87,7 +87,7 @@ final class BenchmarkTable {
 
     BenchmarkRow row(String name) throws IOException, InterruptedException {
         return switch (name) {
-            case "csv-query" -> tpch.csvQuery(name, builtBaseline("bin/submit"));
+            case "csv-query" -> tpch.csvQuery(name);
             case "csv-to-parquet" -> tpch.csvToParquet(name);
             case "small" -> small();
             case "warm" -> warm();
@@ -97,7 +97,7 @@ final class BenchmarkTable {
             case "wordcount-groups" -> groups();
             case "sort" -> sort(name, 10_000_000, true);
             case "sort-100m" -> sort(name, 100_000_000, false);
-            case "hadoop-wordcount" -> hadoop.wordCount(name, text(), builtBaseline("bin/submit"));
+            case "hadoop-wordcount" -> hadoop.wordCount(name, text());
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
             case "secondarysort" ->
@@ -123,20 +123,9 @@ final class BenchmarkTable {
         };
     }
 
-    /** A checkout builds itself at its first command, which must not be a measured one. */
-    private Optional<SystemCommands> builtBaseline(String command) throws IOException, InterruptedException {
-        if (baseline.isPresent()) {
-            List<String> help = List.of(baseline.get().resolve(command).toString(), "--help");
-            MeasuredProcess.run(help, directory, directory.resolve("log-baseline"));
-        }
-        return baseline.map(checkout -> new SystemCommands(checkout, directory));
-    }
-
     private BenchmarkRow small() throws IOException, InterruptedException {
         Path input = inputs.text(1_000_000);
         List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "wordcount", input)));
-        builtBaseline("bin/submit")
-                .ifPresent(other -> all.add(other.rondo(other.nameOfCheckout(), "wordcount", input)));
         all.add(systems.spark("wordcount", input));
         all.add(systems.hadoop("local", "wordcount", input));
         all.add(systems.hadoop("yarn", "wordcount", input));
@@ -390,8 +379,6 @@ final class BenchmarkTable {
 
     private BenchmarkRow store(String name, String durability, String how) throws IOException, InterruptedException {
         List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", durability, scale)));
-        builtBaseline("bin/benchmark")
-                .ifPresent(other -> all.add(other.rondoStore(other.nameOfCheckout(), durability, scale)));
         all.add(systems.hdfsStore("HDFS 3.4.2", durability, scale));
         return new BenchmarkRow(
                 name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how, false, all);

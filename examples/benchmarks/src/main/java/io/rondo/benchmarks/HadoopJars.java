@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rows in which Rondo and Hadoop run the same jar of Hadoop's. */
@@ -30,10 +29,9 @@ final class HadoopJars {
         this.systems = systems;
     }
 
-    BenchmarkRow wordCount(String name, Path text, Optional<SystemCommands> baseline) throws IOException {
+    BenchmarkRow wordCount(String name, Path text) throws IOException {
         Job job = new Job(jar(EXAMPLES), List.of("wordcount"), List.of(text.toString()));
         List<Contender> all = new ArrayList<>(List.of(rondo(job)));
-        baseline.ifPresent(other -> all.add(other.rondoJar(other.nameOfCheckout(), job.words(List.of()))));
         all.addAll(List.of(local(job), yarn(job)));
         return new BenchmarkRow(
                 name, "Hadoop's own `wordcount` of " + BenchmarkTable.megabytes(text) + ".", false, all);

@@ -36,11 +36,6 @@ final class SystemCommands {
         this.directory = directory;
     }
 
-    /** The system's name for a checkout other than the one that is measured. */
-    String nameOfCheckout() {
-        return "Rondo, " + root.getFileName();
-    }
-
     private Path output(String system) {
         return directory.resolve("out-" + system.replaceAll("\\W+", "-"));
     }

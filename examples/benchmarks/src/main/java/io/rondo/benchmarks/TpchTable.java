@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -180,13 +179,12 @@ final class TpchTable {
                 system, false, SqlEngines.duckDb(preparation + SqlEngines.copy(query, output, format)), output);
     }
 
-    BenchmarkRow csvQuery(String name, Optional<SystemCommands> baseline) throws IOException, InterruptedException {
+    BenchmarkRow csvQuery(String name) throws IOException, InterruptedException {
         Path tables = inputs.csv(medium);
         TpchQuery query = TpchQuery.of(1, medium);
         List<Contender> all = new ArrayList<>();
-        all.add(onCsv(systems, "Rondo", tables));
-        baseline.ifPresent(other -> all.add(onCsv(other, other.nameOfCheckout(), tables)));
-        all.add(onCsv(systems, "Rondo, 1% bad rows", inputs.csvWithBadRows(medium))
+        all.add(onCsv("Rondo", tables));
+        all.add(onCsv("Rondo, 1% bad rows", inputs.csvWithBadRows(medium))
                 .withOptions(
                         "--overwrite", "--rejects", directory.resolve("rejects").toString()));
         if (PeerProgram.DUCKDB.takesPart()) {
@@ -195,8 +193,8 @@ final class TpchTable {
         return new BenchmarkRow(name, "Query 1 of TPC-H on " + csvSize(tables) + ".", query.comparison(), all);
     }
 
-    private static Contender onCsv(SystemCommands checkout, String system, Path tables) {
-        return checkout.rondo(system, "tpch", List.of("1", tables.toString()))
+    private Contender onCsv(String system, Path tables) {
+        return systems.rondo(system, "tpch", List.of("1", tables.toString()))
                 .withArgument("--format")
                 .withArgument("csv");
     }

@@ -78,6 +78,11 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
+    public void endRun(Shuffle shuffle) {
+        task.spill(shuffle);
+    }
+
+    @Override
     public void received(long recordsSoFar, long groupsSoFar) {
         records = recordsSoFar;
         groups = groupsSoFar;

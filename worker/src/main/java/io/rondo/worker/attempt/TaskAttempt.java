@@ -15,6 +15,7 @@ import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
+import io.rondo.engine.executed.sort.MapOutputBuilder;
 import io.rondo.engine.executed.sort.MapOutputFile;
 import io.rondo.engine.executed.task.Pipeline;
 import io.rondo.engine.executed.task.TaskHost;
@@ -332,13 +333,18 @@ final class TaskAttempt implements TaskHost {
 
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
-        int index = stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id());
         sent.add(new CheckedEmitter<>(
-                attempt,
-                mapOutput.shuffle(index),
-                Work.SORTING,
-                shuffle.format().isRaw()));
+                attempt, builder(shuffle), Work.SORTING, shuffle.format().isRaw()));
         return sent.get(sent.size() - 1);
+    }
+
+    void spill(Shuffle shuffle) {
+        builder(shuffle).spill();
+    }
+
+    private MapOutputBuilder<Object, Object> builder(Shuffle shuffle) {
+        return mapOutput.shuffle(
+                stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id()));
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.plan.bytes.ByteOutput;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,9 +16,15 @@ import java.util.function.UnaryOperator;
  */
 record CodedColumn(Codec<Object> codec, UnaryOperator<Object> into, UnaryOperator<Object> outOf) {
     static CodedColumn ofEncodings(Codec<Object> values) {
+        ByteOutput out = new ByteOutput(64);
+        UnaryOperator<Object> encode = value -> {
+            out.position = 0;
+            values.write(value, out);
+            return Arrays.copyOf(out.bytes, out.position);
+        };
         return new CodedColumn(
                 Codecs.value(DataType.of(byte[].class)),
-                values::encode,
+                encode,
                 bytes -> Copies.detached(values.decode((byte[]) bytes)));
     }
 

@@ -54,6 +54,9 @@ public interface BatchHost {
      */
     void sent(Shuffle shuffle, long offered, long travelling);
 
+    /** Says that a table has been emptied into a sorted shuffle, and more will follow. Its keys are best sorted alone. */
+    default void endRun(Shuffle shuffle) {}
+
     /** Gives the counts of a task whose input is chunks. A join has no groups. */
     void received(long records, long groups);
 }

@@ -112,8 +112,12 @@ final class FoldSender implements BatchSink {
                 && rows > (long) GOOD_FOLDING * table.size();
         if (enough || table.bytes() > maxBytes || (large && runs < REPETITION * table.size())) {
             boolean useless = rows < REPETITION * table.size();
+            boolean isRun = chunks == null && shuffle != null && table.size() >= SHARED_CACHE_GROUPS;
             unsearched = unsearched > 0 ? unsearched - 1 : useless ? UNSEARCHED_TABLES : 0;
             flush();
+            if (isRun) {
+                host.endRun(shuffle);
+            }
         } else {
             growing |= large;
         }

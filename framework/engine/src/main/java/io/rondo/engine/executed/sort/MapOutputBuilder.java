@@ -56,7 +56,8 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
         }
     }
 
-    private void spill() {
+    /** Writes the records in memory as a sorted run. Throws UncheckedIOException if that fails. */
+    public void spill() {
         try {
             writeSpill();
         } catch (IOException e) {

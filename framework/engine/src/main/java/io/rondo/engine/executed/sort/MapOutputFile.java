@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.api.Emitter;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -23,7 +22,7 @@ public final class MapOutputFile implements AutoCloseable {
     }
 
     /** Takes the records of the shuffle with this index. */
-    public Emitter<Object, Object> shuffle(int index) {
+    public MapOutputBuilder<Object, Object> shuffle(int index) {
         return builders.get(index);
     }
 

@@ -11,6 +11,7 @@ public final class ColumnBuffer {
     final Column[] columns;
     private int size;
     private int capacity;
+    private int[] range = {};
 
     public ColumnBuffer(int width, int capacity) {
         this.columns = new Column[width];
@@ -89,9 +90,11 @@ public final class ColumnBuffer {
     /** Replaces its rows by a range of the source's, and returns its columns. */
     Column[] copyOf(Column[] source, int from, int count) {
         clear();
-        int[] rows = new int[count];
-        Arrays.setAll(rows, i -> from + i);
-        append(source, rows, count);
+        range = range.length < count ? new int[count] : range;
+        for (int i = 0; i < count; i++) {
+            range[i] = from + i;
+        }
+        append(source, range, count);
         return columns;
     }
 

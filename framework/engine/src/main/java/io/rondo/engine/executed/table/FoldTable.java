@@ -58,7 +58,7 @@ public final class FoldTable {
             Shape shape = part.state();
             Input input = inputs.get(parts.size());
             RowGetter in = input.values.getter();
-            RowGetter getter = shape.getter();
+            RowGetter getter = shape.type() == Long.class ? new LongStates() : shape.getter();
             RowSetter setter = shape.setter();
             FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, setter);
             Column[] states = shape.allocate(0);

@@ -46,7 +46,7 @@ public final class SizeEstimates {
             long foldBuffer,
             List<ObjectStep> objectSteps) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
-        long limit = broadcastLimit;
+
         List<BitSet> inputs = new ArrayList<>();
         List<Estimate> estimates = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -64,8 +64,6 @@ public final class SizeEstimates {
             }
             inputs.add(above);
             boolean alone = ObjectStep.isAlone(step.id(), objectSteps);
-            // A broadcast would join in each task of the other side.
-            limit = alone && step.action() instanceof Action.Join ? 0 : limit;
             int partitions = alone
                     ? 1
                     : reducers.orFor(
@@ -75,7 +73,7 @@ public final class SizeEstimates {
         return new JobSizes(
                 splits.stream().map(List::size).toList(),
                 steps,
-                limit,
+                broadcastLimit,
                 (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
                 MERGE_WIDTH,
                 true,

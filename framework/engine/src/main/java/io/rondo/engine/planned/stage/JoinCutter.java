@@ -67,6 +67,9 @@ final class JoinCutter {
     }
 
     private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
+        if (sizes.isAlone(step)) {
+            return merge(join, shuffled(join, left), right); // in a new stage, which has one task
+        }
         // A new stage can wait for any lookup.
         boolean asksNone = lookups.isEmpty();
         if (asksNone && canMergeInto(left, right, join.left())) {

@@ -116,23 +116,15 @@ public final class ObjectSteps {
         }
     }
 
-    /** The shuffle of an aggregate, and those into whose tasks a join may be merged, get one partition. */
+    /** The results of an aggregate are made in the tasks of its shuffle, which gets one partition. */
     private void intoOneTask(Step step, String cause) {
         boolean finishes = Layouts.formOf(step.action()) instanceof Form.Finish;
         found.put(step.id(), new ObjectStep(step.id(), !finishes, cause));
-        if (finishes || step.action() instanceof Action.Join) {
-            for (int input : step.inputs()) {
-                Step head = plan.steps().get(input);
-                while (head.action() instanceof Action.Each each && each.code() == Action.Code.KEEPS_KEYS) {
-                    head = plan.steps().get(head.inputs().get(0));
-                }
-                if (head.action() instanceof Action.Join
-                        || (head.action() instanceof Action.Gather gather
-                                && gather.format().partitioner().isEmpty()
-                                && (finishes || gather.format().isHashed()))) {
-                    intoOneTask(head, cause);
-                }
-            }
+        Step shuffle = plan.steps().get(step.inputs().get(0));
+        if (finishes
+                && shuffle.action() instanceof Action.Gather gather
+                && gather.format().partitioner().isEmpty()) {
+            intoOneTask(shuffle, cause);
         }
     }
 
