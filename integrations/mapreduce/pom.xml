@@ -28,6 +28,10 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-jobmaster-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
     <!-- Without their libraries: those that jobs need come with hadoop-common, and the others are for YARN's servers. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>

@@ -20,12 +20,16 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.rondo.base.leader.Handlers;
 import io.rondo.jobmaster.server.core.JobRecord;
 import java.beans.XMLDecoder;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.ObjectInputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,7 +77,7 @@ class ArchitectureTest {
                     "ASM",
                     List.of("org.objectweb.asm.."),
                     "io.rondo.engine.planned.legacy",
-                    "io.rondo.engine.planned.hadoop",
+                    "io.rondo.mapreduce.classes",
                     "io.rondo.engine.data.bytecode",
                     "io.rondo.engine.planned.usage",
                     "io.rondo.engine.data.loop"),
@@ -233,6 +237,23 @@ class ArchitectureTest {
                                                 way.subList(0, way.indexOf(part) + 1)
                                                         .toArray(String[]::new))))
                                 .as(part + " depends on no later part of the engine")));
+    }
+
+    /** A name in a string escapes the rules for dependencies. Advice may name the class that programs import. */
+    @Test
+    void nothingBelowHadoopsIntegrationNamesIt() throws IOException {
+        Pattern named = Pattern.compile("rondo[\\p{Print}&&[^ :-]]*?\\bmapreduce\\b(?!\\.HadoopFormats\\b)");
+        Set<String> naming = new TreeSet<>();
+        for (JavaClass type : all.that(resideOutsideOfPackages("io.rondo.mapreduce.."))) {
+            try (InputStream code =
+                    type.getSource().orElseThrow().getUri().toURL().openStream()) {
+                String constants = new String(code.readAllBytes(), StandardCharsets.ISO_8859_1);
+                if (named.matcher(constants).find()) {
+                    naming.add(type.getName());
+                }
+            }
+        }
+        assertEquals(Set.of(), naming);
     }
 
     @Test

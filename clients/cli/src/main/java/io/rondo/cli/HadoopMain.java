@@ -17,9 +17,6 @@ import org.apache.commons.cli.CommandLine;
 
 /** The part of {@code bin/submit} for a main class that is no program of Rondo, and is run as by {@code hadoop jar}. */
 final class HadoopMain {
-    /** By name, so that no jar of Hadoop is opened for a program of Rondo. */
-    private static final String LAUNCHER = "io.rondo.mapreduce.launch.HadoopLauncher";
-
     private static final String OWN_OUTPUT = "Its output format decides what happens to an existing output.";
     private static final String OWN_INPUT = "Its input format decides what is read, and how.";
 
@@ -55,29 +52,20 @@ final class HadoopMain {
     private HadoopMain() {}
 
     /**
-     * Empty for a program or a workflow, and for a class that cannot be run at all. Runs no code of the class.
+     * Empty for a program or a workflow, for a class that cannot be run at all, and if Hadoop is not installed. Runs no
+     * code of the class, and opens no jar of Hadoop for a program of Rondo.
      *
      * @param classPath the jar, then the libraries
      * @param loader of that class path, as a program would have it
      */
     static Optional<MainLauncher.Main> find(String className, List<Path> classPath, ClassLoader loader)
             throws IOException {
-        return classPath.isEmpty() || !mayBeMain(className, loader) ? Optional.empty() : load(className, classPath);
-    }
-
-    /** Empty if the class has no main method, or Hadoop is not installed. */
-    static Optional<MainLauncher.Main> load(String className, List<Path> classPath) throws IOException {
-        MainLauncher launcher;
-        try {
-            ClassLoader all = Integrations.installed().extend(HadoopMain.class.getClassLoader());
-            launcher = Class.forName(LAUNCHER, true, all)
-                    .asSubclass(MainLauncher.class)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException notInstalled) {
-            return Optional.empty();
-        }
-        return launcher.load(classPath.get(0), classPath.subList(1, classPath.size()), className);
+        Optional<MainLauncher> launcher = classPath.isEmpty() || !mayBeMain(className, loader)
+                ? Optional.empty()
+                : Integrations.installed().provider(MainLauncher.class);
+        return launcher.isEmpty()
+                ? Optional.empty()
+                : launcher.get().load(classPath.get(0), classPath.subList(1, classPath.size()), className);
     }
 
     /** Spark has a Hadoop of its own, which is not the one that Rondo runs tasks with. */

@@ -25,7 +25,7 @@ import org.apache.commons.cli.Options;
 
 /** {@code bin/stream}: runs a job of Hadoop Streaming, and reports on it as {@code bin/submit} does on a program. */
 public final class StreamCommand extends Command {
-    private static final String MAIN = "io.rondo.mapreduce.streaming.StreamMain";
+
     private static final List<String> COMMANDS = List.of("mapper", "combiner", "reducer");
     private static final int MAX_REDUCERS = 100_000;
     private static final int SIGNALLED = 130;
@@ -153,10 +153,9 @@ public final class StreamCommand extends Command {
     }
 
     private static MainLauncher.Main loadMain() throws IOException {
-        Optional<Path> jar = Integrations.installed().jars().stream()
-                .filter(file -> file.getFileName().toString().contains("hadoop-streaming"))
-                .findFirst();
-        Optional<MainLauncher.Main> main = jar.isEmpty() ? Optional.empty() : HadoopMain.load(MAIN, List.of(jar.get()));
+        Optional<MainLauncher> launcher = Integrations.installed().provider(MainLauncher.class);
+        Optional<MainLauncher.Main> main =
+                launcher.isEmpty() ? Optional.empty() : launcher.get().loadStreaming();
         return main.orElseThrow(() -> RondoException.user(
                 "program-missing", "This installation lacks lib/mapreduce, which has Streaming. Install Rondo again."));
     }

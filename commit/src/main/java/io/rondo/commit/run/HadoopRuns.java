@@ -1,9 +1,13 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.submit.HadoopJobs;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,19 +20,26 @@ import org.slf4j.LoggerFactory;
  */
 public final class HadoopRuns {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.NOTICES);
-    private static final String PROGRAM = "io.rondo.mapreduce.program.HadoopProgram";
-    private static final String STAND_IN = "io.rondo.mapreduce.commit.DeadJobProgram";
     private static final Pattern ON_SERVER = Pattern.compile("(?s)(?!rondo:)(\\w+://[^/]+)/.*");
 
     private HadoopRuns() {}
 
     public static boolean includes(RunRecord run) {
-        return run.program() != null && run.program().programClass().equals(PROGRAM);
+        return standIn(run).isPresent();
+    }
+
+    /** Loads no integration for the run of another program. */
+    private static Optional<String> standIn(RunRecord run) {
+        Integrations installed = Integrations.installed();
+        return Optional.ofNullable(run.program())
+                .map(ProgramCode::programClass)
+                .filter(installed::isMarked)
+                .flatMap(program -> installed.provider(HadoopJobs.class).flatMap(jobs -> jobs.standIn(program)));
     }
 
     /** The caller closes them. */
     public static Sinks sinksOf(RunRecord run) {
-        return Sinks.load(List.of(), STAND_IN, List.of(output(run)));
+        return Sinks.load(List.of(), standIn(run).orElseThrow(), List.of(output(run)));
     }
 
     private static String output(RunRecord run) {

@@ -3,7 +3,7 @@ package io.rondo.mapreduce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.client.engine.ReproducibleJar;
-import io.rondo.engine.planned.job.HadoopClassLoader;
+import io.rondo.mapreduce.classes.HadoopClassLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.rondo.mapreduce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rondo.engine.planned.hadoop.ProgramCode;
-import io.rondo.engine.planned.hadoop.SharedStatics;
+import io.rondo.mapreduce.classes.ProgramCode;
+import io.rondo.mapreduce.classes.SharedStatics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

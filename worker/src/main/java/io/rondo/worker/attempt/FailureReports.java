@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.planned.io.ConnectorFailure;
@@ -38,8 +39,8 @@ final class FailureReports {
             Set.of("engine", "commit", "worker", "dfs", "base", "jobmaster", "coordination", "spark");
 
     /** The classes that run a task of Hadoop. */
-    private static final Pattern HADOOP = Pattern.compile(
-            "(org\\.apache\\.hadoop\\.(mapred|mapreduce|security|util)|io\\.rondo\\.mapreduce\\.shuffle)\\..*");
+    private static final Pattern HADOOP =
+            Pattern.compile("org\\.apache\\.hadoop\\.(mapred|mapreduce|security|util)\\..*");
 
     /** The packages that call the user's functions, formats and codecs. */
     private static final Pattern CALLERS_OF_FUNCTIONS = Pattern.compile("io\\.rondo\\.(plan|engine\\.(recorded"
@@ -215,13 +216,12 @@ final class FailureReports {
     }
 
     /**
-     * The plan's classes, and those that run Hadoop's tasks, call the user's functions. What they throw is the program's failure, but their frames tell
-     * nothing.
+     * The plan's classes, and some of an integration's, call the user's functions. What they throw is the program's
+     * failure, but their frames tell nothing.
      */
     private static boolean isOfPlan(StackTraceElement frame) {
         return CALLERS_OF_FUNCTIONS.matcher(frame.getClassName()).lookingAt()
-                || Stream.of("io.rondo.mapreduce.task.", "io.rondo.mapreduce.program.")
-                        .anyMatch(frame.getClassName()::startsWith);
+                || Integrations.installed().isCaller(frame.getClassName());
     }
 
     /** The exception and its causes, each with the first frames of its trace. */

@@ -1,11 +1,10 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.planned.job.HadoopClassLoader;
 import io.rondo.engine.planned.job.JobClassLoader;
-import io.rondo.engine.planned.job.SubmitterClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.jobmaster.client.submit.HadoopJobs;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The class loaders of the jobs in one process. The jobs of a workflow share one, so that each finds the code that the
@@ -50,12 +48,10 @@ public final class JobLoaders implements AutoCloseable {
         return loader;
     }
 
-    /** The same for a Hadoop job. In its submitter's process it gets the classes that the submitter has loaded. */
+    /** The same for a Hadoop job. */
     URLClassLoader acquireForHadoop(JobSubmission job, List<Path> jobJars, List<Path> libraries) throws IOException {
-        Optional<ClassLoader> submitter = SubmitterClasses.borrow(job.settings().get(JobSubmission.HADOOP_JOB));
-        URLClassLoader loader = submitter.isPresent()
-                ? SubmitterClasses.extended(submitter.get(), jobJars, libraries)
-                : HadoopClassLoader.of(jobJars, libraries, JobLoaders.class.getClassLoader());
+        URLClassLoader loader =
+                HadoopJobs.installed().loader(job, jobJars, libraries, JobLoaders.class.getClassLoader());
         synchronized (this) {
             uses.put(loader, 1);
         }

@@ -1,10 +1,11 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.planned.hadoop.SlotClassLoader;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.submit.HadoopJobs;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URLClassLoader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class TaskClasses implements Closeable {
     private final ClassLoader job;
     private final boolean takesTurns;
     private final boolean copies;
-    private final Deque<SlotClassLoader> idle = new ArrayDeque<>();
+    private final Deque<URLClassLoader> idle = new ArrayDeque<>();
     private boolean closed;
 
     TaskClasses(ClassLoader job, Map<String, String> settings) {
@@ -33,10 +34,11 @@ final class TaskClasses implements Closeable {
     }
 
     synchronized Lease lease() {
-        return new Lease(!copies ? null : idle.isEmpty() ? new SlotClassLoader(job) : idle.pop());
+        return new Lease(
+                !copies ? null : idle.isEmpty() ? HadoopJobs.installed().copy(job) : idle.pop());
     }
 
-    private synchronized boolean keep(SlotClassLoader copy) {
+    private synchronized boolean keep(URLClassLoader copy) {
         if (!closed) {
             idle.push(copy);
         }
@@ -46,12 +48,12 @@ final class TaskClasses implements Closeable {
     /** The classes of one attempt. For one thread. */
     final class Lease implements Closeable {
         /** Null if it runs on the job's own classes. */
-        private final SlotClassLoader copy;
+        private final URLClassLoader copy;
 
         private boolean hasTurn;
         private boolean succeeded;
 
-        private Lease(SlotClassLoader copy) {
+        private Lease(URLClassLoader copy) {
             this.copy = copy;
         }
 

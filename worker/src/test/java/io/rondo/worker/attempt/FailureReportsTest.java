@@ -67,7 +67,7 @@ class FailureReportsTest {
     @Test
     void theUsersFrameIsKeptBelowLibrariesAndAboveFrameworks() {
         String mapper = "org.apache.hadoop.mapreduce.Mapper";
-        String shuffle = "io.rondo.mapreduce.shuffle.";
+        String shuffle = "io.rondo.marked.shuffle.";
         for (String user : List.of("com.example.Job$Map", "Job$Map", "org.apache.hadoop.examples.Job")) {
             assertKeeps(user, "java.lang.System", shuffle + "A", shuffle + "B", shuffle + "C", user, mapper);
         }

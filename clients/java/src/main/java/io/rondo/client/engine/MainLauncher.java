@@ -17,6 +17,9 @@ public interface MainLauncher {
      */
     Optional<Main> load(Path jar, List<Path> libraries, String className) throws IOException;
 
+    /** Loads the class that runs commands as mapper and reducer. Empty if its jar is not installed. */
+    Optional<Main> loadStreaming() throws IOException;
+
     /** A loaded class. */
     interface Main extends AutoCloseable {
         /**

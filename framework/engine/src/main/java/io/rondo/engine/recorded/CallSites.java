@@ -1,17 +1,15 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.base.integration.Integrations;
 import io.rondo.engine.recorded.graph.Call;
 import java.lang.StackWalker.StackFrame;
 import java.util.regex.Pattern;
 
 /** Finds the line of the program that is calling the API. */
 final class CallSites {
-    /**
-     * The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)},
-     * and the wrapper of Hadoop's jobs for all their steps.
-     */
+    /** The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)}. */
     private static final Pattern NOT_PROGRAM =
-            Pattern.compile("(java|io\\.rondo\\.(api|engine|mapreduce\\.program))\\..*|io\\.rondo\\.client\\.[^.]*");
+            Pattern.compile("(java|io\\.rondo\\.(api|engine))\\..*|io\\.rondo\\.client\\.[^.]*");
 
     private CallSites() {}
 
@@ -20,6 +18,7 @@ final class CallSites {
                 .walk(frames -> frames.takeWhile(frame -> !frame.getClassName().equals(Plans.class.getName()))
                         .filter(frame ->
                                 !NOT_PROGRAM.matcher(frame.getClassName()).matches())
+                        .filter(frame -> !Integrations.installed().isCaller(frame.getClassName()))
                         .findFirst())
                 .map(frame -> new Call(verb, subject, file(frame), Math.max(0, frame.getLineNumber())))
                 .orElseGet(() -> new Call(verb, subject, "", 0));

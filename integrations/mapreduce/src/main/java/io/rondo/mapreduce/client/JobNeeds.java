@@ -2,10 +2,10 @@ package io.rondo.mapreduce.client;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.planned.hadoop.DirectWrites;
-import io.rondo.engine.planned.hadoop.ProgramCode;
-import io.rondo.engine.planned.hadoop.SharedStatics;
 import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.mapreduce.classes.DirectWrites;
+import io.rondo.mapreduce.classes.ProgramCode;
+import io.rondo.mapreduce.classes.SharedStatics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

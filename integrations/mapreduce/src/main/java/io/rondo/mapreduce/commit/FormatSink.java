@@ -8,6 +8,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.planned.io.PathConnector;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.mapreduce.format.FormatSetup;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.writable.PlainType;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * An output format of either API as a sink of a Rondo program. It is committed as the output of a Hadoop job is.
  */
-public final class FormatSink<K, V> implements Sink<K, V>, PathConnector {
+public final class FormatSink<K, V> implements Sink<K, V>, PathConnector, HadoopConnector {
     private final FormatSetup setup;
     private final boolean newApi;
     private final Class<K> keyType;

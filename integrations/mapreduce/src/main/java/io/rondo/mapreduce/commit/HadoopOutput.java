@@ -4,6 +4,7 @@ import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
 import org.apache.hadoop.fs.Path;
@@ -12,7 +13,7 @@ import org.apache.hadoop.fs.Path;
  * The output of a Hadoop job, as a sink of the program that runs it. Hadoop's format writes the records; the sink gets
  * only the {@link AttemptCommit} of each attempt.
  */
-public final class HadoopOutput implements Sink<Object, Object> {
+public final class HadoopOutput implements Sink<Object, Object>, HadoopConnector {
     /** The name by which a plan must have this output. */
     public static final String NAME = "hadoop";
 

@@ -5,6 +5,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.planned.io.PathConnector;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import org.apache.hadoop.mapreduce.task.TaskAttemptContextImpl;
 import org.apache.hadoop.util.ReflectionUtils;
 
 /** The records of an input format of either API. */
-public final class FormatSource<K, V> implements Source<K, V, FormatSource.Part>, PathConnector {
+public final class FormatSource<K, V> implements Source<K, V, FormatSource.Part>, PathConnector, HadoopConnector {
     /** The master reads splits of up to 1 MiB, with their hosts. */
     private static final int MAX_SPLIT_BYTES = 1_000_000;
 

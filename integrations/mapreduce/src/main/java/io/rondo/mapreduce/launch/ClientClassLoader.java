@@ -1,8 +1,8 @@
 package io.rondo.mapreduce.launch;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.planned.job.HadoopClassLoader;
-import io.rondo.engine.planned.job.HadoopJars;
+import io.rondo.mapreduce.classes.HadoopClassLoader;
+import io.rondo.mapreduce.classes.HadoopJars;
 import io.rondo.mapreduce.client.RondoProvider;
 import java.io.File;
 import java.io.IOException;

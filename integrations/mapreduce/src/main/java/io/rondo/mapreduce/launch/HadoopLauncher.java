@@ -2,11 +2,13 @@ package io.rondo.mapreduce.launch;
 
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.MainLauncher;
 import io.rondo.engine.planned.job.MainMethods;
+import io.rondo.mapreduce.streaming.StreamMain;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -36,6 +38,14 @@ public final class HadoopLauncher implements MainLauncher {
                 parts.close();
             }
         }
+    }
+
+    @Override
+    public Optional<Main> loadStreaming() throws IOException {
+        Optional<Path> jar = Integrations.installed().jars().stream()
+                .filter(file -> file.getFileName().toString().contains("hadoop-streaming"))
+                .findFirst();
+        return jar.isEmpty() ? Optional.empty() : load(jar.get(), List.of(), StreamMain.class.getName());
     }
 
     private static Path absolute(Path file) {

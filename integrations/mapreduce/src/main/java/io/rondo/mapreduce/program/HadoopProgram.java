@@ -23,7 +23,7 @@ import org.apache.hadoop.mapred.JobConf;
 
 /**
  * Runs a staged Hadoop job, with one task for each of its splits and reducers. Its arguments are {@link
- * StagedJob#arguments}.
+ * StagedJob#arguments}. The records of runs store the name of this class, so it must stay.
  */
 public final class HadoopProgram implements Program {
     @Override

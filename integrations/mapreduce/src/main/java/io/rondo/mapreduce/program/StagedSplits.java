@@ -3,6 +3,7 @@ package io.rondo.mapreduce.program;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.mapreduce.job.StagedJob;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import java.util.List;
 import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitMetaInfo;
 
 /** The splits that Hadoop's client has made. Each has one record, its index, since the job's own format reads it. */
-final class StagedSplits implements Source<Void, Integer, StagedSplits.StagedSplit> {
+final class StagedSplits implements Source<Void, Integer, StagedSplits.StagedSplit>, HadoopConnector {
     /** What Hadoop's file systems say of a file that is equally near to all workers. */
     private static final String ANY_HOST = "localhost";
 

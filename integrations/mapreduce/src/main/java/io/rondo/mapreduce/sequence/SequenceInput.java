@@ -4,10 +4,11 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import java.io.IOException;
 
 /** Reads SequenceFiles, whether their records, their blocks or nothing is compressed. */
-public final class SequenceInput<K, V> implements InputFormat<K, V> {
+public final class SequenceInput<K, V> implements InputFormat<K, V>, HadoopConnector {
     private final Field<K> keys;
     private final Field<V> values;
 

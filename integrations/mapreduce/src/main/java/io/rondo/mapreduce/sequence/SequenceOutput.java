@@ -4,12 +4,13 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.mapreduce.writable.Writables;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Writes SequenceFiles, which are compressed in blocks if at all. */
-public final class SequenceOutput<K, V> implements OutputFormat<K, V> {
+public final class SequenceOutput<K, V> implements OutputFormat<K, V>, HadoopConnector {
     private final Field<K> keys;
     private final Field<V> values;
     private final Optional<String> compression;

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,8 +28,11 @@ import java.util.stream.Stream;
 public final class Integrations {
     private static final Integrations INSTALLED = besideThisClass();
 
+    private static final String RONDO = "io.rondo.";
+
     private final List<Integration> all;
     private final IntegrationLoader loader;
+    private final Map<String, Optional<IntegrationRoot>> marks = new ConcurrentHashMap<>();
 
     private Integrations(List<Integration> all, ClassLoader engine) {
         this.all = all;
@@ -93,6 +99,44 @@ public final class Integrations {
                 .filter(provider -> loader.equals(provider.type().getClassLoader()))
                 .map(provider -> ContextLoaderCalls.around(service, provider.get()))
                 .toList();
+    }
+
+    /** The first provider on the engine's class path, or else in an integration that lists the service, which it loads. */
+    public <T> Optional<T> provider(Class<T> service) {
+        return ServiceLoader.load(service, extend(service.getClassLoader())).findFirst();
+    }
+
+    /** Whether the class is in or below an {@link IntegrationRoot}. Loads no integration but the class's own. */
+    public boolean isMarked(String className) {
+        return mark(rootOf(className)).isPresent();
+    }
+
+    /** Whether the class is one of an integration's {@link IntegrationRoot#callers}. */
+    public boolean isCaller(String className) {
+        String root = rootOf(className);
+        return mark(root).stream()
+                .flatMap(mark -> Stream.of(mark.callers()))
+                .anyMatch(caller -> className.startsWith(root + caller + "."));
+    }
+
+    /** With its last dot. Empty for a class that is in no package below Rondo's. */
+    private static String rootOf(String className) {
+        return className.startsWith(RONDO) ? className.substring(0, className.indexOf('.', RONDO.length()) + 1) : "";
+    }
+
+    private Optional<IntegrationRoot> mark(String root) {
+        if (root.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!marks.containsKey(root)) { // not computeIfAbsent, which would hold a lock while classes are loaded
+            try {
+                Class<?> info = loader.loadClass(root + "package-info");
+                marks.put(root, Optional.ofNullable(info.getAnnotation(IntegrationRoot.class)));
+            } catch (ClassNotFoundException unmarked) {
+                marks.put(root, Optional.empty());
+            }
+        }
+        return marks.get(root);
     }
 
     /** The schemes of all integrations, loaded or not. */

@@ -1,10 +1,12 @@
 package io.rondo.base.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,15 +46,19 @@ class IntegrationsTest {
                 """);
         Path table = write("Table.java", "package table; public class Table extends bucket.Bucket {}");
         String classes = directory.resolve("classes").toString();
-        run("javac", "-proc:none", "-cp", classes, "-d", classes, bucket.toString(), table.toString());
+        Path root = write(
+                "package-info.java",
+                "@" + IntegrationRoot.class.getName() + "(callers = \"task\") package io.rondo.table;");
+        String path = System.getProperty("java.class.path");
+        run("javac", "-proc:none", "-cp", path, "-d", classes, bucket.toString(), table.toString(), root.toString());
         write("classes/META-INF/services/" + Callable.class.getName(), "bucket.Bucket");
         write(
                 "my lib/bucket/integration.properties",
                 "schemes = b, bs\npackages = bucket\nservices = " + Callable.class.getName());
-        write("my lib/table/integration.properties", "packages = table");
+        write("my lib/table/integration.properties", "packages = table, io.rondo.table");
         write("my lib/other/other.jar", "in a directory that is no integration");
         run("jar", "cf", lib + "/bucket/bucket.jar", "-C", classes, "bucket", "-C", classes, "META-INF");
-        run("jar", "cf", lib + "/table/table.jar", "-C", classes, "table");
+        run("jar", "cf", lib + "/table/table.jar", "-C", classes, "table", "-C", classes, "io");
     }
 
     private static Path write(String name, String text) throws IOException {
@@ -95,6 +101,19 @@ class IntegrationsTest {
     void aClassLoadsItsIntegrationAndThoseThatItNeeds() throws Exception {
         Class<?> table = parentOfJobs.loadClass("table.Table");
         assertSame(parentOfJobs.loadClass("bucket.Bucket"), table.getSuperclass());
+    }
+
+    @Test
+    void aMarkIsFoundWithoutLoadingOtherIntegrations() {
+        for (String other : List.of("Table", "table.Table", "io.rondo.Table", "io.rondo.tables.task.Step")) {
+            assertFalse(integrations.isMarked(other) || integrations.isCaller(other), other);
+        }
+        assertNull(parentOfJobs.getResource("table/Table.class"));
+
+        assertTrue(integrations.isMarked("io.rondo.table.Table"));
+        assertTrue(integrations.isCaller("io.rondo.table.task.Step"));
+        assertFalse(integrations.isCaller("io.rondo.table.tasks.Step"));
+        assertNull(parentOfJobs.getResource("bucket/Bucket.class"));
     }
 
     @Test

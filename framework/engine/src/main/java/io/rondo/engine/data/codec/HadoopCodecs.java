@@ -3,7 +3,6 @@ package io.rondo.engine.data.codec;
 import io.rondo.base.integration.Integrations;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.ServiceLoader;
 
 /** Provides codecs for Hadoop's Writables. It is a service of its own, so that no other type has Hadoop loaded. */
 public interface HadoopCodecs extends FallbackCodecs {
@@ -12,8 +11,7 @@ public interface HadoopCodecs extends FallbackCodecs {
         if (!isWritable(type)) {
             return Optional.empty();
         }
-        ClassLoader integrations = Integrations.installed().extend(HadoopCodecs.class.getClassLoader());
-        return ServiceLoader.load(HadoopCodecs.class, integrations).findFirst().flatMap(codecs -> codecs.find(type));
+        return Integrations.installed().provider(HadoopCodecs.class).flatMap(codecs -> codecs.find(type));
     }
 
     private static boolean isWritable(Class<?> type) {

@@ -29,7 +29,6 @@ public class JobClassLoader extends AdaptingClassLoader {
             "io.rondo.iceberg.",
             "io.rondo.jdbc.",
             "io.rondo.kryo.",
-            "io.rondo.mapreduce.",
             "com.esotericsoftware.");
     private static final String SERVICES = "META-INF/services/";
 
@@ -56,7 +55,7 @@ public class JobClassLoader extends AdaptingClassLoader {
     }
 
     /** @param shared the prefixes of the classes that come from the engine if it has them */
-    JobClassLoader(List<URL> jars, ClassLoader engine, List<String> shared) {
+    protected JobClassLoader(List<URL> jars, ClassLoader engine, List<String> shared) {
         super(jars.toArray(URL[]::new), Integrations.installed().extend(engine));
         this.shared = shared;
         loadedFiles = LoadedFiles.watch(this); // before anything opens a jar
@@ -90,7 +89,8 @@ public class JobClassLoader extends AdaptingClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (name.startsWith("java.")
                 || (unboundSlf4j && name.startsWith("org.slf4j."))
-                || shared.stream().anyMatch(name::startsWith)) {
+                || shared.stream().anyMatch(name::startsWith)
+                || Integrations.installed().isMarked(name)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /** Finds the features that a planned job uses. */
 final class JobFeatures {
-    private static final String HADOOP_PACKAGES = "io.rondo.mapreduce.";
 
     private JobFeatures() {}
 
@@ -30,9 +29,7 @@ final class JobFeatures {
             case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
-            case HADOOP_JOBS ->
-                connectors(job)
-                        .anyMatch(connector -> connector.getClass().getName().startsWith(HADOOP_PACKAGES));
+            case HADOOP_JOBS -> connectors(job).anyMatch(HadoopConnector.class::isInstance);
         };
     }
 

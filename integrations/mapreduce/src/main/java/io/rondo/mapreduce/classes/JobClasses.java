@@ -1,6 +1,5 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.job.HadoopClassLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
 import java.io.Serializable;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
-package io.rondo.engine.planned.job;
+package io.rondo.mapreduce.classes;
 
+import io.rondo.engine.planned.job.JobClassLoader;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.hadoop.MethodCode.Member;
+import io.rondo.mapreduce.classes.MethodCode.Member;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
 import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.engine.planned.loading.UnloadingClassLoader;

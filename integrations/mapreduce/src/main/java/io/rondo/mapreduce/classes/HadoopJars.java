@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.job;
+package io.rondo.mapreduce.classes;
 
 import io.rondo.base.disk.Disk;
 import io.rondo.base.disk.ScratchDirectories;

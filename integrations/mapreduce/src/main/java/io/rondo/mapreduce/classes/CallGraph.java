@@ -1,7 +1,7 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.hadoop.MethodCode.Member;
 import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.mapreduce.classes.MethodCode.Member;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.hadoop;
+package io.rondo.mapreduce.classes;
 
 import java.util.List;
 import java.util.Optional;

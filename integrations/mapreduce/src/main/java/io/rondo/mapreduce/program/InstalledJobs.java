@@ -1,0 +1,37 @@
+package io.rondo.mapreduce.program;
+
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.submit.HadoopJobs;
+import io.rondo.mapreduce.classes.HadoopClassLoader;
+import io.rondo.mapreduce.classes.SlotClassLoader;
+import io.rondo.mapreduce.classes.SubmitterClasses;
+import io.rondo.mapreduce.commit.DeadJobProgram;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives workers and recoveries the class loaders and programs of Hadoop's jobs. */
+public final class InstalledJobs implements HadoopJobs {
+    @Override
+    public URLClassLoader loader(JobSubmission job, List<Path> jobJars, List<Path> libraries, ClassLoader engine)
+            throws IOException {
+        Optional<ClassLoader> submitter = SubmitterClasses.borrow(job.settings().get(JobSubmission.HADOOP_JOB));
+        return submitter.isPresent()
+                ? SubmitterClasses.extended(submitter.get(), jobJars, libraries)
+                : HadoopClassLoader.of(jobJars, libraries, engine);
+    }
+
+    @Override
+    public URLClassLoader copy(ClassLoader job) {
+        return new SlotClassLoader(job);
+    }
+
+    @Override
+    public Optional<String> standIn(String programClass) {
+        return programClass.equals(HadoopProgram.class.getName())
+                ? Optional.of(DeadJobProgram.class.getName())
+                : Optional.empty();
+    }
+}
