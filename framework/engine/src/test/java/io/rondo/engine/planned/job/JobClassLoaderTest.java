@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.rondo.api.Program;
+import io.rondo.mine.Service;
+import io.rondo.mine.Service.EnginesProvider;
+import io.rondo.mine.Service.Provider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -25,15 +28,6 @@ import org.slf4j.LoggerFactory;
 
 /** Tests whether a job's classes and resources come from its jars or from the engine. */
 class JobClassLoaderTest {
-    /** A service whose class may be in the jars of both the engine and the job. */
-    public interface Service {}
-
-    /** The job's provider. */
-    public static final class Provider implements Service {}
-
-    /** The engine's provider. */
-    public static final class EnginesProvider implements Service {}
-
     private static final String SERVICE = "META-INF/services/" + Service.class.getName();
 
     @TempDir
@@ -69,7 +63,7 @@ class JobClassLoaderTest {
     @Test
     void aJobUsesItsOwnClassesAndProviders() throws Exception {
         URL engines = jar("engine.jar", EnginesProvider.class.getName());
-        URL jobs = jar("job.jar", Provider.class.getName(), JobClassLoaderTest.class, Service.class, Provider.class);
+        URL jobs = jar("job.jar", Provider.class.getName(), Service.class, Provider.class);
         try (JobClassLoader engine =
                         new JobClassLoader(List.of(engines), getClass().getClassLoader());
                 JobClassLoader job = new JobClassLoader(List.of(jobs), engine)) {
