@@ -11,7 +11,7 @@ import io.rondo.api.Text;
 import io.rondo.cli.SubmitCommand;
 import io.rondo.client.Rondo;
 import io.rondo.client.engine.ReproducibleJar;
-import io.rondo.engine.planned.job.StaleSignatures;
+import io.rondo.client.engine.StaleSignatures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

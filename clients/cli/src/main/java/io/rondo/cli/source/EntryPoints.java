@@ -3,7 +3,7 @@ package io.rondo.cli.source;
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.Workflow;
-import io.rondo.engine.planned.job.MainMethods;
+import io.rondo.client.engine.MainMethods;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;

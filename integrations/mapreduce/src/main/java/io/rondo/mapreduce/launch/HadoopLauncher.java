@@ -7,7 +7,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.client.Workflow;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.MainLauncher;
-import io.rondo.engine.planned.job.MainMethods;
+import io.rondo.client.engine.MainMethods;
 import io.rondo.mapreduce.streaming.StreamMain;
 import java.io.IOException;
 import java.lang.reflect.Method;

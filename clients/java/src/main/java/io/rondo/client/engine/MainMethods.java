@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.job;
+package io.rondo.client.engine;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.job;
+package io.rondo.client.engine;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
