@@ -90,7 +90,7 @@ final class BucketContents {
      * @param replaced URIs
      */
     List<SuccessFile.Part> kept(Optional<Content> oldSuccess, List<String> replaced) {
-        Optional<Map<String, Listed>> listed = oldSuccess.flatMap(old -> ListedFiles.withChecksums(old.bytes()));
+        Optional<Map<String, Listed>> listed = oldSuccess.flatMap(old -> ListedFiles.in(old.bytes()));
         Set<String> gone = new HashSet<>(replaced);
         List<SuccessFile.Part> parts = new ArrayList<>();
         objects.forEach((path, object) -> {

@@ -549,7 +549,7 @@ public final class ForeignOutput implements DirectoryOutput {
         if (!SuccessFile.isOf(owner.submission(), readStart(success))) {
             throw damaged("has lost its " + SuccessFile.NAME);
         }
-        Map<String, Listed> listed = ListedFiles.withChecksums(storage.readStart(success, Integer.MAX_VALUE))
+        Map<String, Listed> listed = ListedFiles.in(storage.readStart(success, Integer.MAX_VALUE))
                 .orElseThrow(() -> damaged("has a " + SuccessFile.NAME + " that cannot be read"));
         for (Map.Entry<String, Listed> file : listed.entrySet()) {
             if (!prepared(file.getKey())

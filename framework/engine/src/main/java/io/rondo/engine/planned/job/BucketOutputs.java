@@ -8,6 +8,7 @@ import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.Content;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.job.ListedFiles.Listed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +36,7 @@ final class BucketOutputs {
 
     /** The versions of the outputs that one job reads, which outlast its listings. */
     static final class Versions {
-        private final Map<String, Optional<Map<String, Long>>> files = new HashMap<>();
+        private final Map<String, Optional<Map<String, Listed>>> files = new HashMap<>();
 
         /** No job's file has the name of another's, so the files tell the version. */
         private void use(Output output) {
@@ -59,9 +60,9 @@ final class BucketOutputs {
     /**
      * A directory with {@code _SUCCESS} or a reservation.
      *
-     * @param files the lengths by path, if its {@code _SUCCESS} is Rondo's
+     * @param files by path, if its {@code _SUCCESS} is Rondo's
      */
-    private record Output(String uri, boolean hasSuccess, boolean reserved, Optional<Map<String, Long>> files) {
+    private record Output(String uri, boolean hasSuccess, boolean reserved, Optional<Map<String, Listed>> files) {
         boolean has(String file) {
             String path = file.substring(uri.length() + 1);
             if (Stream.of(path.split("/")).anyMatch(InputFiles::hidden)) {
@@ -227,7 +228,7 @@ final class BucketOutputs {
         boolean reserved = seenReserved
                 || bucket.get(directory + "/" + BucketLayout.RESERVATION).isPresent();
         Optional<Content> success = bucket.get(directory + "/" + BucketLayout.SUCCESS);
-        Optional<Map<String, Long>> files = success.flatMap(content -> ListedFiles.in(content.bytes()));
+        Optional<Map<String, Listed>> files = success.flatMap(content -> ListedFiles.in(content.bytes()));
         return success.isPresent() || reserved
                 ? Optional.of(new Output(directory, success.isPresent(), reserved, files))
                 : Optional.empty();
@@ -235,8 +236,9 @@ final class BucketOutputs {
 
     private void requireAllListed() throws Incomplete {
         for (Output output : unchecked) {
-            for (Map.Entry<String, Long> file : output.files().orElse(Map.of()).entrySet()) {
-                requireListed(output.uri(), file.getKey(), file.getValue());
+            for (Map.Entry<String, Listed> file :
+                    output.files().orElse(Map.of()).entrySet()) {
+                requireListed(output.uri(), file.getKey(), file.getValue().length());
             }
         }
         unchecked.clear();

@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -37,7 +36,7 @@ import java.util.function.Supplier;
  * split size. Blocks and small files on the same host are packed together up to that size, so that ten thousand tiny
  * files do not make ten thousand tasks.
  */
-public final class InputSplitter {
+final class InputSplitter {
     /** The approximate size of decompressed text in relation to its compressed size. */
     private static final int GROWTH = 4;
 
@@ -58,42 +57,29 @@ public final class InputSplitter {
     /**
      * @param storages finds the storage of a URI
      * @param splitBytes the size up to which slices are packed together
+     * @param settings those of the job, which may name the compression of its inputs
      */
-    public InputSplitter(Function<String, Storage> storages, long splitBytes) {
-        this(storages, splitBytes, Map.of());
-    }
-
-    /** @param settings those of the job, which may name the compression of its inputs */
     InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings) {
         this.storages = storages;
         this.splitBytes = splitBytes;
         this.settings = settings;
     }
 
-    /** @param resolve turns a path of the plan into a URI */
-    public List<InputSplit> split(JobPlan plan, Function<String, String> resolve) {
-        return split(plan, resolve, input -> Optional.empty(), input -> Optional.empty());
-    }
-
-    /** The same with only what is new in the incremental inputs. */
+    /**
+     * Of an incremental input, only what is new.
+     *
+     * @param resolve turns a path of the plan into a URI
+     */
     List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments) {
-        return split(plan, resolve, increments::files, increments::splits);
-    }
-
-    private List<InputSplit> split(
-            JobPlan plan,
-            Function<String, String> resolve,
-            IntFunction<Optional<List<Found>>> newFiles,
-            IntFunction<Optional<List<? extends Split>>> newSplits) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
             if (description.source().isPresent()) {
-                splits.addAll(fromSource(input, description.source().get(), newSplits.apply(input)));
+                splits.addAll(fromSource(input, description.source().get(), increments.splits(input)));
             } else {
                 Input<?, ?> files = description.files().orElseThrow();
                 splits.addAll(
-                        fromFiles(input, files, newFiles.apply(input).orElseGet(() -> list(files, resolve, false))));
+                        fromFiles(input, files, increments.files(input).orElseGet(() -> list(files, resolve, false))));
             }
         }
         requireTaskLimit(splits.size());

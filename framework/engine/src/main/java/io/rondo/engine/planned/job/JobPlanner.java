@@ -208,15 +208,10 @@ public final class JobPlanner {
                 ErrorKind.USER, "output-unusable", "The output " + output + " cannot be used: " + e, e);
     }
 
-    /** The stages that {@link #plan} would make. It does not look at the outputs. */
-    public StageGraph stages(JobRequest request) {
-        return explain(request).graph();
-    }
-
     /** @param news of each incremental input */
     public record Explained(StageGraph graph, List<News> news) {}
 
-    /** The same with what is new. It recovers no run. */
+    /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
         JobPlan plan = define(request);
         InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());

@@ -6,7 +6,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,33 +19,21 @@ public final class ListedFiles {
 
     private ListedFiles() {}
 
-    /** The length of each file, by its path within the output. Empty if another program has written the content. */
-    static Optional<Map<String, Long>> in(byte[] success) {
-        return parse(success, file -> Long.parseLong(file.group(2)));
-    }
-
     /** A file that another program has written has no checksum. */
     public record Listed(long length, OptionalInt crc) {}
 
-    /** The same with the checksums. */
-    public static Optional<Map<String, Listed>> withChecksums(byte[] success) {
-        return parse(
-                success,
-                file -> new Listed(
-                        Long.parseLong(file.group(2)),
-                        file.group(3) == null
-                                ? OptionalInt.empty()
-                                : OptionalInt.of(HexFormat.fromHexDigits(file.group(3)))));
-    }
-
-    private static <T> Optional<Map<String, T>> parse(byte[] success, Function<Matcher, T> value) {
+    /** Each file by its path within the output. Empty if another program has written the content. */
+    public static Optional<Map<String, Listed>> in(byte[] success) {
         String text = new String(success, StandardCharsets.UTF_8);
         if (!START.matcher(text).lookingAt()) {
             return Optional.empty();
         }
-        Map<String, T> files = new HashMap<>();
+        Map<String, Listed> files = new HashMap<>();
         for (Matcher file = FILE.matcher(text); file.find(); ) {
-            files.put(unescaped(file.group(1)), value.apply(file));
+            OptionalInt crc = file.group(3) == null
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(HexFormat.fromHexDigits(file.group(3)));
+            files.put(unescaped(file.group(1)), new Listed(Long.parseLong(file.group(2)), crc));
         }
         return Optional.of(files);
     }

@@ -214,7 +214,7 @@ public final class PositionDirectory {
             }
             throw unreadable("is damaged: it has no " + BucketLayout.SUCCESS);
         }
-        Map<String, Long> listed =
+        Map<String, ListedFiles.Listed> listed =
                 ListedFiles.in(content(success.get(), MAX_BYTES)).orElse(Map.of());
         if (listed.size() != 1) {
             throw unreadable("is damaged: its " + BucketLayout.SUCCESS + " names no position");

@@ -15,6 +15,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,11 +66,16 @@ class InputSplitterTest {
         }
     }
 
+    private static List<InputSplit> split(InputSplitter splitter, Program program) {
+        JobPlan plan = Plans.define(program, List.of());
+        Increments none = new Increments(plan, Map.of(), Map.of(), uri -> new LocalStorage(), new PathResolution(true));
+        return splitter.split(plan, path -> path, none);
+    }
+
     /** The names of the files in each split. */
     private static List<List<String>> split(Folder directory, long splitBytes) {
         Program program = (plan, args) -> plan.read(Text.lines("memory:/in")).write(Text.table("memory:/out"));
-        List<InputSplit> splits =
-                new InputSplitter(uri -> directory, splitBytes).split(Plans.define(program, List.of()), path -> path);
+        List<InputSplit> splits = split(new InputSplitter(uri -> directory, splitBytes, Map.of()), program);
         return splits.stream()
                 .map(split -> split.slices().stream()
                         .map(slice -> slice.uri().substring("memory:/in/".length()))
@@ -117,7 +123,7 @@ class InputSplitterTest {
     private static List<String> compressions(Input<?, ?> input, String setting) {
         Program program = (plan, args) -> plan.read(input).write(Text.table("out"));
         var splitter = new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting));
-        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+        return split(splitter, program).stream()
                 .flatMap(split -> split.slices().stream())
                 .map(slice -> slice.compression().orElse("auto"))
                 .toList();
@@ -126,8 +132,8 @@ class InputSplitterTest {
     private static List<Long> lengths(Path file, long splitBytes) {
         Program program =
                 (plan, args) -> plan.read(Text.lines(file.toUri().toString())).write(Text.table("out"));
-        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes);
-        return splitter.split(Plans.define(program, List.of()), path -> path).stream()
+        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes, Map.of());
+        return split(splitter, program).stream()
                 .map(split ->
                         split.slices().stream().mapToLong(FileSlice::length).sum())
                 .toList();
@@ -155,9 +161,8 @@ class InputSplitterTest {
     void tooManyMapTasksAreRefused() {
         Program program = (plan, args) ->
                 plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).write(Text.table("memory:/out"));
-        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1);
-        RondoException refusal = assertThrows(
-                RondoException.class, () -> splitter.split(Plans.define(program, List.of()), path -> path));
+        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1, Map.of());
+        RondoException refusal = assertThrows(RondoException.class, () -> split(splitter, program));
         assertEquals("too-many-tasks", refusal.code());
     }
 }
