@@ -103,7 +103,7 @@ final class JobsCommand extends ClusterCommand {
                 .addOption(option(
                         "state", "STATE", "list only jobs in this state: " + String.join(", ", JobFilter.STATES)))
                 .addOption(option("name", "TEXT", "list only jobs whose name contains this, in any case"))
-                .addOption(option("last", "N", "list so many jobs (" + ListAction.DEFAULT_LIMIT + ")"))
+                .addOption(option("last", "N", "list this many jobs (" + ListAction.DEFAULT_LIMIT + ")"))
                 .addOption(LogsAction.followOption());
     }
 

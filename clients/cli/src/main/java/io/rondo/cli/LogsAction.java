@@ -25,7 +25,7 @@ final class LogsAction {
     private static final int POLLS_PER_LOOK = 6;
 
     /** Long enough for a change of leader and a restart of ZooKeeper. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final JobClient jobs;
     private final String job;
@@ -93,7 +93,7 @@ final class LogsAction {
                 ended |= over;
                 answered = System.nanoTime();
             } catch (RondoException e) {
-                if (e.kind() != ErrorKind.RETRYABLE || System.nanoTime() - answered > PATIENCE.toNanos()) {
+                if (e.kind() != ErrorKind.RETRYABLE || System.nanoTime() - answered > TIMEOUT.toNanos()) {
                     throw e;
                 }
                 System.err.println("Still waiting: " + e.getMessage());

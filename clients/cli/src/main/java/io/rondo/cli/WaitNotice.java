@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Decides when a submitter is told what the job waits for. Every job waits for moments, and these are left out. */
 final class WaitNotice {
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /** Null while the job does not wait. */
     private JobWait.Reason reason;
@@ -24,6 +24,6 @@ final class WaitNotice {
             reason = next;
             since = nanos;
         }
-        return nanos - since >= PATIENCE_NANOS ? text(wait) : "";
+        return nanos - since >= DELAY_NANOS ? text(wait) : "";
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * disk serves many as quickly as one. For one thread.
  */
 public final class DiskWaits implements AutoCloseable {
-    /** So many run at once. The first as many run on the caller's thread, so that a usual job starts no other. */
+    /** This many run at once. The first as many run on the caller's thread, so that a usual job starts no other. */
     static final int AT_ONCE = 32;
 
     /** Makes something durable, and depends on no other step. */

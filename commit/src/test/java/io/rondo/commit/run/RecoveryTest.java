@@ -313,7 +313,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aPublicationThatIsGivenUpIsLeftToARecoveryWhichInsistsToo() throws IOException {
+    void aPublicationThatIsGivenUpIsLeftToARecoveryWhichRetriesToo() throws IOException {
         World.Runner driver = world.process();
         driver.prepare(ALL, false);
         world.obstacles.addAll(List.of(new IllegalStateException("locked"), new IllegalStateException("locked")));

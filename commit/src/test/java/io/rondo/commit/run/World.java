@@ -168,7 +168,7 @@ final class World implements Clock {
         T after(RunStart start) throws IOException;
     }
 
-    /** One run of the job, which dies instead of making more than so many changes. */
+    /** One run of the job, which dies instead of making more than this many changes. */
     final class Runner implements Clock {
         private final MemoryFiles storage = new MemoryFiles(files, foreign, squashed, this::changing);
         private final RunSites sites = new RunSites(uri -> storage, SETTINGS, this);

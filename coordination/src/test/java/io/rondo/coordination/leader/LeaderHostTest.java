@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Leaders that are elected, fail, hang and are replaced. */
 class LeaderHostTest {
     private static final int TIMEOUT_SECONDS = 20;
-    private static final LoopLimits PATIENT = new LoopLimits(400, 1_900, Duration.ofDays(1));
+    private static final LoopLimits LONG_TIMEOUT = new LoopLimits(400, 1_900, Duration.ofDays(1));
 
     private final MemoryService service = new MemoryService();
     private final ManualClock clock = new ManualClock();
@@ -125,11 +125,11 @@ class LeaderHostTest {
     @Test
     void theNextLeaderHasTheStateOfThePreviousOne() throws Exception {
         MemoryCoordination one = service.connect();
-        LeaderHost<String, Noted, String> first = host(one, "one:1", Words::new, PATIENT);
+        LeaderHost<String, Noted, String> first = host(one, "one:1", Words::new, LONG_TIMEOUT);
         awaitLeading(first);
         ask(first, "to");
         ask(first, "be");
-        LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, PATIENT);
+        LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, LONG_TIMEOUT);
         assertEquals("one:1", refusal(second).getMessage());
         first.close();
         awaitLeading(second);
@@ -153,8 +153,8 @@ class LeaderHostTest {
                     failures.incrementAndGet();
                     throw new IllegalStateException("this core cannot be made");
                 },
-                PATIENT);
-        LeaderHost<String, Noted, String> sound = host(service.connect(), "sound:2", Words::new, PATIENT);
+                LONG_TIMEOUT);
+        LeaderHost<String, Noted, String> sound = host(service.connect(), "sound:2", Words::new, LONG_TIMEOUT);
         awaitLeading(sound);
         assertEquals("word", ask(sound, "word"));
         assertTrue(failures.get() <= 2, "it stood for election again at once, " + failures + " times");
@@ -172,7 +172,7 @@ class LeaderHostTest {
                     }
                     return new Words();
                 },
-                PATIENT);
+                LONG_TIMEOUT);
         awaitLeading(host);
         assertEquals("word", ask(host, "word"));
         assertEquals(3, times.get());
@@ -200,7 +200,7 @@ class LeaderHostTest {
                 },
                 new LoopLimits(400, 1_900, stall));
         awaitLeading(first);
-        LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, PATIENT);
+        LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, LONG_TIMEOUT);
         var reply = first.submit("x");
         hanging.await();
         Eventually.until("the other leads", () -> {
@@ -236,7 +236,7 @@ class LeaderHostTest {
                         Wire.of(Noted.class),
                         clock,
                         (term, effect) -> effects.add(effect)),
-                PATIENT);
+                LONG_TIMEOUT);
         hosts.add(host);
         steps.take().run();
         ask(host, "early");
@@ -253,7 +253,7 @@ class LeaderHostTest {
     @Test
     void aCommandInFlightAtTheEndOfATermFailsButTheNextTermHasIt() throws Exception {
         MemoryCoordination session = service.connect();
-        LeaderHost<String, Noted, String> host = host(session, "one:1", Words::new, PATIENT);
+        LeaderHost<String, Noted, String> host = host(session, "one:1", Words::new, LONG_TIMEOUT);
         awaitLeading(host);
         session.loseReplies();
         var reply = host.submit("word");
@@ -275,7 +275,7 @@ class LeaderHostTest {
     @Test
     void aSuspendedLeaderDecidesNothing() throws Exception {
         MemoryCoordination session = service.connect();
-        LeaderHost<String, Noted, String> host = host(session, "one:1", Words::new, PATIENT);
+        LeaderHost<String, Noted, String> host = host(session, "one:1", Words::new, LONG_TIMEOUT);
         awaitLeading(host);
         session.suspend();
         ExecutionException failure = assertThrows(ExecutionException.class, () -> ask(host, "x"));

@@ -15,7 +15,7 @@ import java.util.Map;
  * run; the message says how to change the program.
  *
  * <p>Keys and values may be null. As in SQL, null keys make one group, which is the first when sorted, and find no
- * partner in a join or a lookup; outer joins and {@link #antiJoin} keep their records. Only keys of the type Void all
+ * match in a join or a lookup; outer joins and {@link #antiJoin} keep their records. Only keys of the type Void all
  * match. A record is equal to another by its components, null ones too. Decimals are equal by value, and a key that
  * was grouped, joined or sorted has them without zeros at the end of the fraction: 10.5 for 10.50, and 100.
  *
@@ -134,7 +134,7 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      * The records with the largest results of the function, the largest first, in one part file. Null is the smallest
      * result. Ties are broken by the records' bytes, so each run keeps the same records.
      *
-     * @param count 1 or more; so many records must fit into a task's memory
+     * @param count 1 or more; this many records must fit into a task's memory
      */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
 
@@ -144,9 +144,9 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     }
 
     /**
-     * At most so many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
+     * At most this many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
      * in their order; of others any, but the same in each run. Right after the sort, a count of up to 1,000 spares
-     * the sorting, as {@link #bottom} does: so many records must fit into memory, and any of those that tie may be kept.
+     * the sorting, as {@link #bottom} does: this many records must fit into memory, and any of those that tie may be kept.
      * All input is read in any case.
      *
      * @param count 0 or more
@@ -175,18 +175,18 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      */
     <W, R> Dataset<K, R> join(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
-    /** Like {@link #join}, and a result with null on the right for each value here that has no partner. */
+    /** Like {@link #join}, and a result with null on the right for each value here that has no match. */
     <W, R> Dataset<K, R> leftJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
-    /** Like {@link #leftJoin}, and a result with null on the left for each value there that has no partner. */
+    /** Like {@link #leftJoin}, and a result with null on the left for each value there that has no match. */
     <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
-    /** The records that have a partner, each once however many it has. */
+    /** The records that have a match, each once however many it has. */
     default Dataset<K, V> semiJoin(Dataset<K, ?> other) {
         throw LaterSteps.missing(this, "semiJoin");
     }
 
-    /** The records that have no partner, as with {@code NOT EXISTS} in SQL. */
+    /** The records that have no match, as with {@code NOT EXISTS} in SQL. */
     default Dataset<K, V> antiJoin(Dataset<K, ?> other) {
         throw LaterSteps.missing(this, "antiJoin");
     }

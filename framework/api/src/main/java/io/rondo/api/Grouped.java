@@ -114,7 +114,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * A result for each value of a sorted group and an earlier one, or null if there is none. For a later one, as with
      * {@code lead} in SQL, sort the other way.
      *
-     * @param distance 1 for the value just before, or more; so many values must fit into a task's memory
+     * @param distance 1 for the value just before, or more; this many values must fit into a task's memory
      */
     default <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
         throw LaterSteps.missing(this, "lag");

@@ -19,7 +19,7 @@ public record RejectLimit(long count, double share) {
         }
     }
 
-    /** At most so many. */
+    /** At most this many. */
     public static RejectLimit ofCount(long count) {
         return new RejectLimit(count, 1);
     }

@@ -37,7 +37,7 @@ final class BinaryCopy {
 
     private static final int GROUP_BASE = 10_000;
     private static final int NEGATIVE = 0x4000;
-    /** So many digits still fit a long when the last group is filled with zeros. */
+    /** This many digits still fit a long when the last group is filled with zeros. */
     private static final int MAX_DECIMAL_DIGITS = 15;
 
     private enum Form {

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
  * @param snapshot the id of the snapshot that is read, if there is one
  */
 record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot, Limits limits) {
-    /** @param patience how long an {@link Outage} may last */
-    record Limits(int connections, Duration patience) {
+    /** @param retryTime how long an {@link Outage} may last */
+    record Limits(int connections, Duration retryTime) {
         static final Limits DEFAULT = new Limits(Integer.MAX_VALUE, Duration.ofMinutes(10));
 
         boolean limitsConnections() {
@@ -39,11 +39,11 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
      * answer cannot be told from a wrong URL. Tasks use a {@link Link} instead.
      */
     Session connect() throws Exception {
-        return patiently(Outage::isBusy, this::connectOnce);
+        return retrying(Outage::isBusy, this::connectOnce);
     }
 
     /** Repeats a call while it fails in the given way. */
-    <T> T patiently(Predicate<SQLException> passing, Callable<T> call) throws Exception {
+    <T> T retrying(Predicate<SQLException> passing, Callable<T> call) throws Exception {
         for (Outage outage = new Outage(this); ; ) {
             try {
                 return call.call();

@@ -65,7 +65,7 @@ public final class Jdbc {
     }
 
     /**
-     * The same database, to which a job has at most so many connections at once, over all its tasks and tables. Tasks
+     * The same database, to which a job has at most this many connections at once, over all its tasks and tables. Tasks
      * wait for their turn. In PostgreSQL and MariaDB, all jobs of one user that have a limit share it. The server may
      * count more for an instant: one that is just closing, or that asks whether it is its turn.
      *
@@ -75,7 +75,7 @@ public final class Jdbc {
         if (connections < 1) {
             throw new IllegalPlan("maxConnections must be at least 1, not " + connections + ".");
         }
-        return with(new Database.Limits(connections, database.limits().patience()));
+        return with(new Database.Limits(connections, database.limits().retryTime()));
     }
 
     /**
@@ -84,11 +84,11 @@ public final class Jdbc {
      *
      * @throws IllegalPlan if it is negative
      */
-    public Jdbc retryFor(Duration patience) {
-        if (patience.isNegative()) {
-            throw new IllegalPlan("retryFor must not be negative, and is " + patience + ".");
+    public Jdbc retryFor(Duration retryTime) {
+        if (retryTime.isNegative()) {
+            throw new IllegalPlan("retryFor must not be negative, and is " + retryTime + ".");
         }
-        return with(new Database.Limits(database.limits().connections(), patience));
+        return with(new Database.Limits(database.limits().connections(), retryTime));
     }
 
     private Jdbc with(Database.Limits limits) {

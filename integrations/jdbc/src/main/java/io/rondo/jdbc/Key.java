@@ -75,7 +75,7 @@ record Key(Relation relation, List<SourceColumn> columns) {
         return ranges;
     }
 
-    /** The keys of every so many rows. None if they are compared otherwise than sorted, as MariaDB's ENUM is. */
+    /** The key of one row in this many. None if they are compared otherwise than sorted, as MariaDB's ENUM is. */
     List<List<String>> bounds(Clause sampled, long rows, long wanted) throws SQLException {
         long step = (rows + wanted - 1) / wanted;
         List<String> names =
@@ -134,7 +134,7 @@ record Key(Relation relation, List<SourceColumn> columns) {
         return greatest(Clause.ALWAYS, 0);
     }
 
-    /** The same among some rows, after so many have been skipped from the top. */
+    /** The same among some rows, after this many have been skipped from the top. */
     Optional<List<String>> greatest(Clause rows, int skipped) throws SQLException {
         String values = columns.stream().map(SourceColumn::selected).collect(Collectors.joining(", "));
         String order = columns.stream().map(column -> column.sql() + " DESC").collect(Collectors.joining(", "));

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
         implements IncrementalSource<Long, R, Split> {
-    /** A position holds the hashes of at most so many rows. */
+    /** A position holds the hashes of at most this many rows. */
     private static final int MAX_TIES = 1_000;
 
     /** A later transaction hardly gets a time again that has a fraction of a second. If one does, the census tells. */

@@ -114,8 +114,8 @@ final class OpenWriters {
      * @param open says what is left, which never grows
      */
     private static void await(Database database, Callable<List<String>> open) throws Exception {
-        Duration patience = database.limits().patience();
-        Duration longest = patience.compareTo(LONGEST_WAIT) < 0 ? patience : LONGEST_WAIT;
+        Duration retryTime = database.limits().retryTime();
+        Duration longest = retryTime.compareTo(LONGEST_WAIT) < 0 ? retryTime : LONGEST_WAIT;
         Outage pauses = new Outage(database);
         List<String> left = open.call();
         long progress = System.nanoTime();

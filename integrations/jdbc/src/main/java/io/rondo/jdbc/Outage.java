@@ -80,16 +80,16 @@ final class Outage {
             begun = true;
             beginning = System.nanoTime();
         }
-        Duration patience = database.limits().patience();
-        if (Duration.ofNanos(System.nanoTime() - beginning).compareTo(patience) >= 0) {
+        Duration retryTime = database.limits().retryTime();
+        if (Duration.ofNanos(System.nanoTime() - beginning).compareTo(retryTime) >= 0) {
             throw new SQLException(
-                    "The database has been unavailable for " + patience.toSeconds() + " s (see Jdbc.retryFor): "
+                    "The database has been unavailable for " + retryTime.toSeconds() + " s (see Jdbc.retryFor): "
                             + database.url().hiddenIn(failure.getMessage()),
                     failure.getSQLState(),
                     failure.getErrorCode());
         }
         if (pauseMillis < LONGEST_PAUSE_MILLIS && 2 * pauseMillis >= LONGEST_PAUSE_MILLIS) {
-            Connectors.warn("Waiting up to " + patience.toSeconds() + " s for " + database.url() + ": "
+            Connectors.warn("Waiting up to " + retryTime.toSeconds() + " s for " + database.url() + ": "
                     + database.url().hiddenIn(failure.getMessage()));
         }
         pause();

@@ -19,7 +19,7 @@ record Relation(Session session, String sql) {
                 .plus(where);
     }
 
-    /** The query for at most so many rows. Other databases give all, since each has its own way to say it. */
+    /** The query for at most this many rows. Other databases give all, since each has its own way to say it. */
     Clause limited(Clause query, int rows) {
         return session.dialect() == Dialect.OTHER ? query : query.plus(" LIMIT " + rows);
     }

@@ -24,7 +24,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
     private static final Set<String> ENDED_STATES = Set.of("22023", "42704", "55000");
 
     /** A pooler without a second connection lets its client wait, and says nothing. */
-    private static final Map<String, String> IMPATIENT = Map.of("socketTimeout", "5");
+    private static final Map<String, String> SHORT_TIMEOUT = Map.of("socketTimeout", "5");
 
     private static final int PROBES = 5;
     private static final int ANSWER_SECONDS = 5;
@@ -40,7 +40,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
         }
         Object key =
                 fresh ? new Object() : List.of(Snapshot.class, database.url().canonical());
-        return HeldResources.hold(key, () -> database.patiently(Outage::passes, () -> export(database)))
+        return HeldResources.hold(key, () -> database.retrying(Outage::passes, () -> export(database)))
                 .map(Snapshot::id)
                 .orElse("");
     }
@@ -76,7 +76,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
     private static boolean isUsable(Database database, String id, boolean pooled) throws Exception {
         Outage outage = new Outage(database);
         for (int probe = 1; ; probe++) {
-            try (Session session = database.connectOnce(pooled ? IMPATIENT : Map.of())) {
+            try (Session session = database.connectOnce(pooled ? SHORT_TIMEOUT : Map.of())) {
                 return begin(session, database, id);
             } catch (SQLException e) {
                 if (!Outage.isBusy(e) || probe == PROBES) {

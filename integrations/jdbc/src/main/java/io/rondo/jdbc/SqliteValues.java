@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * number into a long or a double.
  */
 final class SqliteValues {
-    /** A double keeps so many digits of a decimal, and SQLite prints as many. */
+    /** A double keeps this many digits of a decimal, and SQLite prints as many. */
     private static final int DOUBLE_DIGITS = 15;
 
     private SqliteValues() {}

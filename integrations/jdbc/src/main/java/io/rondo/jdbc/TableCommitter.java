@@ -69,7 +69,7 @@ final class TableCommitter implements Committer {
         }
     }
 
-    private void patiently(Step step) throws Exception {
+    private void retrying(Step step) throws Exception {
         try (Link link = new Link(database)) {
             link.call(session -> {
                 run(session, step);
@@ -115,7 +115,7 @@ final class TableCommitter implements Committer {
      */
     @Override
     public String prepare(List<String> written) throws Exception {
-        patiently((server, marker) -> {
+        retrying((server, marker) -> {
             server.takeOver(marker, call);
             List<Load> loads = check(server, marker, written);
             String digest = digest(loads.stream().map(Load::change).toList());
@@ -207,7 +207,7 @@ final class TableCommitter implements Committer {
     /** Evidence: the marker is read back as published, which it becomes only in the transaction that has the rows. */
     @Override
     public void publish(String prepared) throws Exception {
-        patiently((server, marker) -> publish(server, marker, Vote.parse(prepared)));
+        retrying((server, marker) -> publish(server, marker, Vote.parse(prepared)));
     }
 
     private void publish(Server server, Marker marker, Vote given) throws SQLException {
@@ -325,7 +325,7 @@ final class TableCommitter implements Committer {
             }
         };
         if (published.isPresent()) {
-            patiently(step);
+            retrying(step);
         } else {
             once(step);
         }

@@ -56,7 +56,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     /** Refuses a wrong URL at once. A link would wait for it, and SQLite would create the file. */
     void requireReachable() throws Exception {
         Map<String, String> existing = database.dialect() == Dialect.SQLITE ? SQLITE_READ_WRITE : Map.of();
-        database.patiently(Outage::isBusy, () -> database.connectOnce(existing)).close();
+        database.retrying(Outage::isBusy, () -> database.connectOnce(existing)).close();
     }
 
     /** Begins a transaction, and refuses a record that does not fit before the job exists. */

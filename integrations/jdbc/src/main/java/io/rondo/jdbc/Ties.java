@@ -58,7 +58,7 @@ record Ties(Relation relation, List<String> identity) {
         return present.containsAll(identity);
     }
 
-    /** The hashes of the rows that meet a condition; at most so many. */
+    /** The hashes of the rows that meet a condition; at most this many. */
     List<Long> hashes(Clause where, int most) throws SQLException {
         List<Long> hashes = new ArrayList<>();
         scan(identity, where, most, row -> hashes.add(RowHash.of(0, row, 0, row.length)));

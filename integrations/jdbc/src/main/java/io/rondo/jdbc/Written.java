@@ -11,7 +11,7 @@ import java.sql.SQLException;
  */
 record Written(long changed, long unchanged, long before) {
     /**
-     * Of so many rows, those without a trace. A trigger or a rule that routes a row keeps it out of the statement's
+     * Of this many rows, those without a trace. A trigger or a rule that routes a row keeps it out of the statement's
      * count, but changes a row elsewhere.
      */
     long missing(long rows, Server server) throws SQLException {

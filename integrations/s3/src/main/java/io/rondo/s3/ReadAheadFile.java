@@ -28,11 +28,11 @@ final class ReadAheadFile implements InputFile {
     private static final int LARGEST_PIECES_HELD = 8;
 
     /** What is fetched for a read that no plan foresaw, and how many such pieces are kept. */
-    private static final int GLANCE = 256 << 10;
+    private static final int UNPLANNED_BYTES = 256 << 10;
 
-    private static final int GLANCES_KEPT = 4;
+    private static final int UNPLANNED_KEPT = 4;
 
-    /** Without hints, at most so many times what has been read is held, since the reader may only want a sample. */
+    /** Without hints, at most this many times what has been read is held, since the reader may only want a sample. */
     private static final int LEAD = 8;
 
     private final Piece.Source source;
@@ -44,7 +44,7 @@ final class ReadAheadFile implements InputFile {
     /** In the order in which they will be read. */
     private final Deque<ReadPlan> plans = new ArrayDeque<>();
 
-    private final Deque<Piece> glances = new ArrayDeque<>();
+    private final Deque<Piece> unplanned = new ArrayDeque<>();
 
     /** The pieces that take memory, the least recently used first. */
     private final Set<Piece> held = new LinkedHashSet<>();
@@ -98,9 +98,9 @@ final class ReadAheadFile implements InputFile {
         } else if (position >= length) {
             return -1;
         }
-        Piece glance = glanceAt(position);
-        ReadPlan plan = glance == null ? planFor(position) : null;
-        Piece piece = plan != null ? plan.at(position) : glance != null ? glance : newGlance(position, count);
+        Piece kept = unplannedAt(position);
+        ReadPlan plan = kept == null ? planFor(position) : null;
+        Piece piece = plan != null ? plan.at(position) : kept != null ? kept : newUnplanned(position, count);
         hold(piece);
         if (plan != null) {
             fetchAhead();
@@ -123,10 +123,10 @@ final class ReadAheadFile implements InputFile {
         }
     }
 
-    private Piece glanceAt(long position) {
-        for (Piece glance : glances) {
-            if (glance.covers(position, position + 1) && held.contains(glance)) {
-                return glance;
+    private Piece unplannedAt(long position) {
+        for (Piece piece : unplanned) {
+            if (piece.covers(position, position + 1) && held.contains(piece)) {
+                return piece;
             }
         }
         return null;
@@ -140,15 +140,15 @@ final class ReadAheadFile implements InputFile {
                 return plan;
             }
         }
-        boolean continues = glances.stream().anyMatch(glance -> glance.end == position);
+        boolean continues = unplanned.stream().anyMatch(piece -> piece.end == position);
         if (hinted || !continues || position >= slice.end()) {
             return null;
         }
         dropPlansBefore(null);
-        bytesRead = GLANCE;
+        bytesRead = UNPLANNED_BYTES;
         // The slice's last record ends a little after it.
-        var rest = new ByteRange(position, Math.min(length, slice.end() + GLANCE));
-        plans.add(ReadPlan.growing(rest, Math.min(largestPiece, 2 * GLANCE), largestPiece));
+        var rest = new ByteRange(position, Math.min(length, slice.end() + UNPLANNED_BYTES));
+        plans.add(ReadPlan.growing(rest, Math.min(largestPiece, 2 * UNPLANNED_BYTES), largestPiece));
         return plans.peek();
     }
 
@@ -160,16 +160,16 @@ final class ReadAheadFile implements InputFile {
         }
     }
 
-    /** Glances grow with their distance from the slice's end, for a record that reaches far beyond it. */
-    private Piece newGlance(long position, int count) {
+    /** Unplanned pieces grow with their distance from the slice's end, for a record that reaches far beyond it. */
+    private Piece newUnplanned(long position, int count) {
         long beyond = hinted ? 0 : position - slice.end();
-        long size = Math.min(largestPiece, Math.max(Math.max(GLANCE, count), beyond));
-        if (glances.size() == GLANCES_KEPT) {
-            free(glances.remove());
+        long size = Math.min(largestPiece, Math.max(Math.max(UNPLANNED_BYTES, count), beyond));
+        if (unplanned.size() == UNPLANNED_KEPT) {
+            free(unplanned.remove());
         }
-        Piece glance = new Piece(position, Math.min(length, position + size));
-        glances.add(glance);
-        return glance;
+        Piece piece = new Piece(position, Math.min(length, position + size));
+        unplanned.add(piece);
+        return piece;
     }
 
     /** For a piece that is needed now, others make room. */

@@ -64,7 +64,7 @@ final class S3Object {
     void read(String identity, long position, Blocks target) throws IOException {
         RangeRead range = new RangeRead(identity, position, target);
         while (target.missing() > 0) {
-            if (!server.insistOnReading(location, range::advance)) {
+            if (!server.read(location, range::advance)) {
                 throw new IOException("the input " + location + " was replaced after the job was submitted");
             }
         }

@@ -85,7 +85,7 @@ final class Server {
     }
 
     /** For a request of a running job, whose endpoint is known to be right. */
-    <T> T insist(Location location, String verb, Request<S3Client, T> request) throws IOException {
+    <T> T call(Location location, String verb, Request<S3Client, T> request) throws IOException {
         return send(location, verb, client.getValue(), request, false);
     }
 
@@ -93,7 +93,7 @@ final class Server {
         return send(location, verb, reads(location), request, true);
     }
 
-    <T> T insistOnReading(Location location, Request<Reads, T> request) throws IOException {
+    <T> T read(Location location, Request<Reads, T> request) throws IOException {
         return send(location, "read", reads(location), request, false);
     }
 
@@ -107,7 +107,7 @@ final class Server {
 
     private <C, T> T repeat(Location location, String verb, C sender, Request<C, T> request, boolean mayBeFirst)
             throws IOException {
-        Patience patience = new Patience();
+        RetryPolicy retries = new RetryPolicy();
         while (true) {
             try {
                 T result = request.send(sender);
@@ -131,14 +131,14 @@ final class Server {
                 if (mayBeFirst
                         && !hasAnswered
                         && (Refusals.isTimeout(e) || Refusals.isUnreachable(e))
-                        && patience.hasLasted(Patience.AT_FIRST)) {
+                        && retries.hasLasted(RetryPolicy.AT_FIRST)) {
                     throw access.advised(Refusals.unreachable(e, access, location, verb));
                 }
-                if (patience.hasLasted(Patience.LONGEST)) {
+                if (retries.hasLasted(RetryPolicy.LONGEST)) {
                     throw new IOException(location + " cannot be " + verb + ": " + access.server() + " has failed for "
-                            + Patience.LONGEST.toMinutes() + " minutes, at last with " + Refusals.reason(e));
+                            + RetryPolicy.LONGEST.toMinutes() + " minutes, at last with " + Refusals.reason(e));
                 }
-                patience.pause();
+                retries.pause();
             }
         }
     }

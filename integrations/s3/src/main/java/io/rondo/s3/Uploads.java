@@ -32,7 +32,7 @@ final class Uploads {
 
     /** Returns the upload's id. A try whose answer is lost leaves an empty upload, which a listing finds. */
     String begin() throws IOException {
-        return server.insist(
+        return server.call(
                 location,
                 "written",
                 client -> Answers.present(client.createMultipartUpload(
@@ -128,7 +128,7 @@ final class Uploads {
 
     /** Empty if the upload is not pending. */
     private <T> Optional<T> whilePending(Server.Request<S3Client, T> request) throws IOException {
-        return server.insist(location, "written", client -> {
+        return server.call(location, "written", client -> {
             try {
                 return Optional.of(request.send(client));
             } catch (S3Exception e) {

@@ -10,7 +10,7 @@ import org.apache.hadoop.util.ShutdownHookManager;
  * files before the halt.
  */
 final class ShutdownOrder implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 25;
+    private static final long TIMEOUT_SECONDS = 25;
 
     private final ShutdownHookManager hooks = ShutdownHookManager.get();
     private final CountDownLatch jobsEnded = new CountDownLatch(1);
@@ -32,7 +32,7 @@ final class ShutdownOrder implements AutoCloseable {
 
     private static void await(CountDownLatch latch) {
         try {
-            latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -201,7 +201,7 @@ final class BucketJobs {
                 name, file.upload().uri(), bytes.length, 0, file.upload().id(), file.parts());
     }
 
-    /** As {@code bin/rondo recover} would, so many milliseconds from now. */
+    /** As {@code bin/rondo recover} would, this many milliseconds from now. */
     static List<Recovered> recover(String output, long later) throws IOException {
         return recover(output, later, (run, own) -> {
             throw new AssertionError("the job has no sinks");

@@ -116,7 +116,7 @@ class LakeMatrixTest {
             return left.get() >= 0;
         }
 
-        /** After so many requests, the run's connections break and it can change nothing more. */
+        /** After this many requests, the run's connections break and it can change nothing more. */
         Trial dies(int requests) throws Exception {
             left.set(requests);
             run(CHANGE, () -> {
@@ -135,7 +135,7 @@ class LakeMatrixTest {
             return this;
         }
 
-        /** After so many requests, the run is taken for dead and recovered. Then it sends the next one, and goes on. */
+        /** After this many requests, the run is taken for dead and recovered. Then it sends the next one, and goes on. */
         Trial stalls(int requests) throws Exception {
             left.set(requests);
             AtomicBoolean decided = new AtomicBoolean();

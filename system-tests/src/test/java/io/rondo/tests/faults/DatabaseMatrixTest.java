@@ -166,7 +166,7 @@ class DatabaseMatrixTest {
         FaultsPage.publish("sql-matrix", cases + " cases", cases + " passed", report.toString());
     }
 
-    /** Returns the number of cases, of which each is run with a chance of one in so many. */
+    /** Returns the number of cases, of which each is run with a chance of one in this many. */
     private int strikeStatements(int oneIn, StringBuilder report) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

@@ -62,7 +62,7 @@ final class Databases implements AutoCloseable {
         };
     }
 
-    /** The values of each split, if a split has so many rows. */
+    /** The values of each split, if a split has this many rows. */
     static <R, S extends Split> List<List<R>> bySplit(Source<Long, R, S> source, int rows) throws Exception {
         List<List<R>> all = new ArrayList<>();
         for (S split : source.splits(100L * rows)) {

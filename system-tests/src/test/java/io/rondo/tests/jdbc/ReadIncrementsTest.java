@@ -273,7 +273,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    /** The time so many hours after that of UTC, as a literal. */
+    /** The time this many hours after that of UTC, as a literal. */
     private static String inHours(int hours) {
         return DateTimeFormatter.ofPattern("''uuuu-MM-dd HH:mm:ss''", Locale.ROOT)
                 .format(LocalDateTime.now(ZoneOffset.UTC).plusHours(hours));
@@ -330,7 +330,7 @@ class ReadIncrementsTest extends ReadDatabases {
         });
     }
 
-    /** Runs a test while the database is so many hours ahead of UTC. SQLite has no zone. */
+    /** Runs a test while the database is this many hours ahead of UTC. SQLite has no zone. */
     private static void inDatabaseZone(Kind kind, int hours, Callable<?> test) throws Exception {
         setZone(kind, kind == Kind.POSTGRES ? String.valueOf(hours) : String.format(Locale.ROOT, "'%+d:00'", hours));
         try {
@@ -441,7 +441,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    /** With no patience at all, every look at the table takes longer than the wait may last. */
+    /** With no time for retries, every look at the table takes longer than the wait may last. */
     @Test
     void inMariaDbTheWaitGoesOnWhileTransactionsEnd() throws Exception {
         Kind kind = Kind.MARIADB;

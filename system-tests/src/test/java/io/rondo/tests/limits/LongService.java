@@ -45,7 +45,7 @@ final class LongService {
     private static final int JOBS_PER_CALLER = 100;
     private static final String IDS = "ids.txt";
 
-    /** Every job loads and registers the driver. A query costs several such jobs, so only one in so many makes one. */
+    /** Every job loads and registers the driver. A query costs several such jobs, so only one in this many makes one. */
     private static final int QUERY_EVERY = 10;
 
     /** Finished jobs in memory, which would otherwise follow the machine's speed. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Assumptions;
 final class Browser implements AutoCloseable {
     static final String ENTER = "\uE007";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int PATIENCE_MILLIS = 90_000;
+    private static final int TIMEOUT_MILLIS = 90_000;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -52,7 +52,7 @@ final class Browser implements AutoCloseable {
                 "goog:chromeOptions",
                 Map.of("binary", program("chromium"), "args", flags),
                 "timeouts",
-                Map.of("implicit", PATIENCE_MILLIS));
+                Map.of("implicit", TIMEOUT_MILLIS));
         driver = new ProcessBuilder(program("chromedriver"), "--port=0")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 /**
  * A process that runs jobs without a cluster until it is killed. It takes a directory, a database's URL, and a word
  * {@code NAME:WHEN} for each job. If WHEN is a fault point, the job stops there for ever, and with {@code #N} after it, the Nth time; if it is a number, the job goes
- * on after so many points. Either way the process then prints a line.
+ * on after this many points. Either way the process then prints a line.
  */
 final class DoomedRuns {
     static final int ROWS = 100;

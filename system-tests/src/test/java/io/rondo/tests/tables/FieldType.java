@@ -75,7 +75,7 @@ public enum FieldType {
         return this == POINT || this == CELL || this == WORDS;
     }
 
-    /** One of so many values. */
+    /** One of this many values. */
     public Object of(long number, int count) {
         return values.apply(Math.floorMod(number, count));
     }

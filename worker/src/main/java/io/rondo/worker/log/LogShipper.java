@@ -45,7 +45,7 @@ public final class LogShipper implements AutoCloseable {
 
     private final Consumer<LogBatch> master;
     private final long maxBytes;
-    private final Duration patience;
+    private final Duration timeout;
     private final long sender = ThreadLocalRandom.current().nextLong();
     private final AtomicLong heldBytes = new AtomicLong();
     private final Map<String, Long> heldByJob = new ConcurrentHashMap<>();
@@ -87,10 +87,10 @@ public final class LogShipper implements AutoCloseable {
      * @param master stores a batch, or throws; after a USER error the batch is dropped
      * @param maxBytes of unsent text. A job holds no more than it leaves free, so that it cannot silence the others;
      *     from half as much on, only the ends of its logs are taken.
-     * @param patience the longest time for which the end of an attempt waits for its log
+     * @param timeout the longest time for which the end of an attempt waits for its log
      */
-    public LogShipper(Consumer<LogBatch> master, long maxBytes, Duration patience) {
-        this.patience = patience;
+    public LogShipper(Consumer<LogBatch> master, long maxBytes, Duration timeout) {
+        this.timeout = timeout;
         this.master = master;
         this.maxBytes = maxBytes;
     }
@@ -146,7 +146,7 @@ public final class LogShipper implements AutoCloseable {
         }
         return hopeless
                 ? CompletableFuture.completedFuture(null)
-                : stored.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
+                : stored.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
                     hopeless = true;
                     return null;
                 });

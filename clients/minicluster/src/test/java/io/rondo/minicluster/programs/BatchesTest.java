@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BatchesTest {
     private static final int ROWS = 3000;
 
-    /** The header and each row have so many bytes. */
+    /** The header and each row have this many bytes. */
     private static final int LINE = 10;
 
     @TempDir

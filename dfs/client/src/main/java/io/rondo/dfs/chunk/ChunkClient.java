@@ -44,7 +44,7 @@ public final class ChunkClient implements AutoCloseable {
     /** The outputs of a job share one writer id, and so one token. Their chunks' names must not be guessable. */
     private static final SecureRandom NONCES = new SecureRandom();
 
-    /** While so many replicas are being sent, no chunk begins before it is complete. */
+    /** While this many replicas are being sent, no chunk begins before it is complete. */
     private static final int MAX_EARLY_SENDERS = 96;
 
     private final SlotTableCache tables;

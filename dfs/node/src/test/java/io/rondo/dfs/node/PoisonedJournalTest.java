@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A journal of an earlier version with a record that no leader can apply. */
 class PoisonedJournalTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    /** So many names do not fit into a journal's head, so the snapshot goes to the store, which has no leader yet. */
+    /** This many names do not fit into a journal's head, so the snapshot goes to the store, which has no leader yet. */
     private static final int DIRECTORIES = 900;
 
     @TempDir

@@ -24,7 +24,7 @@ final class FileSignatures {
     /** The most that Hadoop's Snappy codec compresses at once with its default buffer of 256 KiB. */
     private static final int SNAPPY_PART = 218_422;
 
-    /** A block has several parts only if it exceeds the codec's buffer, which is taken to hold at least so many bytes. */
+    /** A block has several parts only if it exceeds the codec's buffer, which is taken to hold at least this many bytes. */
     private static final int MIN_PART = 512;
 
     /** Deflate's blocks state no length, so as many bytes as its window holds stand for the first. */

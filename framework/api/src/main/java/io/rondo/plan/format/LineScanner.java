@@ -228,7 +228,7 @@ final class LineScanner {
     }
 
     /**
-     * Appends so many bytes to the buffer, or all that are left. Returns false if there were none. Batches of lines end
+     * Appends this many bytes to the buffer, or all that are left. Returns false if there were none. Batches of lines end
      * where the buffer does, and must not depend on how many bytes a file gives at once.
      */
     private boolean read(int count) throws IOException {

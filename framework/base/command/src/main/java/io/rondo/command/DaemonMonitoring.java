@@ -21,10 +21,10 @@ final class DaemonMonitoring implements Monitored {
     private static final String OPTION = "metrics-port";
 
     /** Prometheus gives a scrape ten seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final DaemonKind kind;
-    private final MonitoredParts parts = new MonitoredParts(PATIENCE);
+    private final MonitoredParts parts = new MonitoredParts(TIMEOUT);
     private volatile Optional<Certificates> certificates = Optional.empty();
     private volatile Optional<String> notServing = Optional.of("The daemon is starting.");
     private Optional<String> url = Optional.empty();

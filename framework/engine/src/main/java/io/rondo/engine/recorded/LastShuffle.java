@@ -18,7 +18,7 @@ sealed interface LastShuffle {
     /**
      * A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen.
      *
-     * @param first finds so many of its first records without the shuffle; null unless it is a sort
+     * @param first finds this many of its first records without the shuffle; null unless it is a sort
      */
     record ByOtherKey(IntFunction<Flow> withPartitions, IntFunction<Flow> first) implements LastShuffle {}
 }

@@ -101,7 +101,7 @@ class RandomCsvTest {
         }
     }
 
-    /** The rows of a file that is cut at so many places, and then its rejects with their lines. */
+    /** The rows of a file that is cut at this many places, and then its rejects with their lines. */
     private List<Object> read(MemoryFile file, InputFormat<Long, ?> format, int cuts) throws Exception {
         List<Object> rows = new ArrayList<>();
         List<String> rejects = new ArrayList<>();

@@ -35,7 +35,7 @@ final class CombiningLane<K, V> implements Lane<K, V> {
     private long records;
     private long partStart;
     private int parts;
-    /** With so many results, combining them again would gain little. */
+    /** With this many results, combining them again would gain little. */
     private boolean resultsOverflowed;
     /** Kept, since the mapper may catch it and go on while a part is half combined. */
     private Throwable failure;

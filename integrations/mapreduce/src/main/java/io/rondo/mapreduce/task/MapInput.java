@@ -21,7 +21,7 @@ import org.apache.hadoop.mapreduce.split.JobSplit.TaskSplitIndex;
 
 /** A map's split and its reader, of either API. It counts the records and knows where the task is. */
 final class MapInput {
-    /** A reader's progress may cost a system call, so it is asked for one in so many records, after the first ones. */
+    /** A reader's progress may cost a system call, so it is asked for one in this many records, after the first ones. */
     private static final int PROGRESS_SAMPLE = 256;
 
     private final HadoopAttempt attempt;

@@ -21,7 +21,7 @@ import org.apache.hadoop.util.ReflectionUtils;
 /** Runs a reducer of either API over its partition, in the groups of the job's grouping comparator. */
 @SuppressWarnings("unchecked")
 final class ReduceLoop {
-    /** The progress is asked for one in so many records. */
+    /** The progress is asked for one in this many records. */
     private static final int PROGRESS_SAMPLE = 256;
 
     private final HadoopAttempt attempt;

@@ -31,7 +31,7 @@ class KilledDriverTest {
     private static final int TASK_MILLIS = 1_000;
     /** About as long as it takes from one gate of the commit to the next. */
     private static final int STEP_MILLIS = 10;
-    /** So many jobs are run again at once. The server must have room for their prepared transactions. */
+    /** This many jobs are run again at once. The server must have room for their prepared transactions. */
     private static final int BATCH = 40;
 
     private static final List<String> STEPS = List.of(

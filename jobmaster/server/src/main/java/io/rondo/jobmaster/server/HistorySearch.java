@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * Finds jobs in the history. With the {@link HistoryIndex} it reads one file for a thousand that do not match. Blocks.
  */
 final class HistorySearch {
-    /** An index is written again when it lacks so many jobs. */
+    /** An index is written again when it lacks this many jobs. */
     private static final int MAX_UNINDEXED = 20;
 
     private final JobHistory history;

@@ -27,7 +27,7 @@ final class JobProfiles implements AutoCloseable {
     /** A profile that is made faster is not kept. */
     private static final long CHEAP_NANOS = 50_000_000;
 
-    /** The profile of a running job is reused for so many times as long as it took to make. */
+    /** The profile of a running job is reused for this many times as long as it took to make. */
     private static final int REUSE_FACTOR = 10;
 
     private final JobHistory history;

@@ -78,7 +78,7 @@ import java.util.function.Supplier;
 public final class NamespaceCore implements Core<NamespaceCommand, NamespaceRecord, NamespaceEffect> {
     /** Entries and chunks in a listing, of some hundred bytes each. */
     private static final int MAX_LISTED = 2_000;
-    /** A path counts as one more entry for each so many bytes. */
+    /** The bytes of a path that count as one more entry. */
     private static final int BYTES_LISTED = 200;
 
     /** Chunks of a file in the reply that a session keeps. The client asks for the others. */

@@ -46,7 +46,7 @@ public record NamespaceSettings(
         this(replication, deadAfterMillis, superuser, 0, false);
     }
 
-    /** A copy that keeps at most so many replies, and so many ended transactions. */
+    /** A copy that keeps at most this many replies, and this many ended transactions. */
     public NamespaceSettings remembering(int most) {
         return new NamespaceSettings(
                 replication,

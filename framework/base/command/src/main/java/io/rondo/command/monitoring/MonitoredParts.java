@@ -27,15 +27,15 @@ public final class MonitoredParts implements AutoCloseable {
     /** Scrapes within this time share their values, so that no number of them can load a leader. */
     private static final long SHARED_NANOS = Duration.ofMillis(500).toNanos();
 
-    private final Duration patience;
+    private final Duration timeout;
     private final List<Part> parts = new CopyOnWriteArrayList<>();
 
     /** At most one for each part, since scrapes share a reading that is under way. */
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("metrics"));
 
-    /** @param patience how long a scrape waits for a part */
-    public MonitoredParts(Duration patience) {
-        this.patience = patience;
+    /** @param timeout how long a scrape waits for a part */
+    public MonitoredParts(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** @param daemon the value of the label {@code daemon}, which tells several in one process apart */
@@ -92,7 +92,7 @@ public final class MonitoredParts implements AutoCloseable {
             if (reading == null || (reading.isDone() && System.nanoTime() - begun > SHARED_NANOS)) {
                 begun = System.nanoTime();
                 reading = CompletableFuture.supplyAsync(this::readNow, threads);
-                inTime = reading.copy().orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS);
+                inTime = reading.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
             }
             return inTime;
         }

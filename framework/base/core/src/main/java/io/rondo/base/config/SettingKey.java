@@ -126,7 +126,7 @@ public enum SettingKey {
             "rondo.batch-threshold",
             "2m",
             SettingRule.SIZE,
-            "A job without a cluster that has so much input gets fewer, longer tasks for its batches."),
+            "Input size from which a job without a cluster gets fewer, longer tasks."),
     BROADCAST_LIMIT(
             "rondo.broadcast-limit",
             "128m",

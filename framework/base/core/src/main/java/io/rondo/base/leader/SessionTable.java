@@ -38,7 +38,7 @@ final class SessionTable {
     /** A ticket is ahead of the serials if the journal was replaced. The limit keeps serials from overflowing. */
     private static final long MAX_TICKET_LEAD = 1L << 32;
 
-    /** So many of the largest outcomes fit into a page. */
+    /** This many of the largest outcomes fit into a page. */
     private static final int PAGE_OUTCOMES = 150;
 
     private static final Wire<SessionPage> PAGE = Wire.of(SessionPage.class);

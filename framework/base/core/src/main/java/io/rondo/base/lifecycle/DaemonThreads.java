@@ -27,7 +27,7 @@ public final class DaemonThreads implements ThreadFactory {
     }
 
     /**
-     * An executor for rare work that may block. It runs so many tasks at once, and the others in their order, so none
+     * An executor for rare work that may block. It runs this many tasks at once, and the others in their order, so none
      * may wait for a later one. It needs no closing, since its threads end when nothing waits.
      */
     public Executor atMost(int threads) {

@@ -41,7 +41,7 @@ public final class RepeatLimit {
         return OptionalLong.of(before.held());
     }
 
-    /** The end of a line before which so many were held back. */
+    /** The end of a line before which this many were held back. */
     public static String note(long held) {
         return held == 0 ? "" : " (" + held + " such lines were left out)";
     }

@@ -275,7 +275,7 @@ public final class FaultyProxy implements Endpoint, AutoCloseable {
             return add(after, exchange -> exchange.lost = true);
         }
 
-        /** Announces the reply's whole body, and hangs up after so many bytes of it. */
+        /** Announces the reply's whole body, and hangs up after this many bytes of it. */
         public Rule cutBody(int bytes) {
             return add(after, exchange -> exchange.bytesOfBody = bytes);
         }

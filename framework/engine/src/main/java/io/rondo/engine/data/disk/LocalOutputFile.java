@@ -17,7 +17,7 @@ import java.nio.file.Path;
 final class LocalOutputFile implements OutputFile {
     private static final long FORCE_BYTES = 8 << 20;
 
-    /** So much of a file goes through the page cache, where the next job finds it. */
+    /** This much of a file goes through the page cache, where the next job finds it. */
     static final int CACHED_BYTES = 32 << 20;
 
     private final DiskOperations disk;

@@ -39,7 +39,7 @@ public final class LocalStorage implements OutputStorage {
     private static final long BLOCK = 64L << 20;
     /** The longest file name in bytes, on all common file systems. */
     private static final int MAX_NAME = 255;
-    /** A directory of so many files is worth several threads. */
+    /** A directory of this many files is worth several threads. */
     private static final int MANY_FILES = 10_000;
 
     @Override

@@ -16,7 +16,7 @@ import java.util.List;
  * write an output stay as they are, since each leaves a file, except those that sort a small result.
  */
 record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
-    /** A task does the work of so many at most. */
+    /** A task does the work of this many at most. */
     private static final int MERGED = 4;
 
     /** Splits of many small files take long enough. */

@@ -214,7 +214,7 @@ final class InputSplitter {
         }
     }
 
-    /** Cuts a block into slices of at most so many bytes, each of which counts {@code growth} times. */
+    /** Cuts a block into slices of at most this many bytes, each of which counts {@code growth} times. */
     private static void cut(FileSlice block, Optional<String> compression, long most, int growth, Packer packer) {
         long end = block.start() + block.length();
         for (long start = block.start(); start < end; start += Math.min(most, end - start)) {

@@ -25,7 +25,7 @@ public final class SizeEstimates {
     /** Tasks in this process take a thirtieth of their share of the heap for a fold's keys. */
     private static final int HEAP_DIVISOR = 30;
 
-    /** So many open segments take 16 MiB, which small workers have too. */
+    /** This many open segments take 16 MiB, which small workers have too. */
     private static final int MERGE_WIDTH = 64;
 
     private static final double LEFT_BY_FILTER = 0.2;

@@ -28,7 +28,7 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 public final class PositionFormat {
-    /** So many bytes hold the first line. */
+    /** This many bytes hold the first line. */
     public static final int HEAD_BYTES = 256;
 
     private static final String MAGIC = "rondo-position";

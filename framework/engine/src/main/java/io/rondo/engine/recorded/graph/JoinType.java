@@ -1,6 +1,6 @@
 package io.rondo.engine.recorded.graph;
 
-/** Which records without a partner a join keeps, and what it makes of those with partners. */
+/** Which records without a match a join keeps, and what it makes of those with matches. */
 public enum JoinType {
     INNER,
     LEFT,
@@ -8,17 +8,17 @@ public enum JoinType {
     FULL,
     /** Keeps all, and gives one result for each key. */
     COGROUP,
-    /** Passes on each left record that has a partner, once. */
+    /** Passes on each left record that has a match, once. */
     SEMI,
-    /** Passes on each left record that has no partner. */
+    /** Passes on each left record that has no match. */
     ANTI;
 
-    /** Whether left records without a partner are kept. */
+    /** Whether left records without a match are kept. */
     public boolean keepsLeft() {
         return this == LEFT || this == FULL || this == COGROUP || this == ANTI;
     }
 
-    /** Whether right records without a partner are kept. */
+    /** Whether right records without a match are kept. */
     public boolean keepsRight() {
         return this == RIGHT || this == FULL || this == COGROUP;
     }

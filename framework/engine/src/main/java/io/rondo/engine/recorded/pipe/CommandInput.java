@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
  * until all before it has been read: only a command that asks for more then gets it. One thread writes.
  */
 final class CommandInput {
-    /** So much input, as in Hadoop, may serve only to start a command that reads none of it. */
+    /** This much input, as in Hadoop, may serve only to start a command that reads none of it. */
     private static final int IGNORABLE_BYTES = 128 << 10;
 
-    /** A pipe takes so many bytes whole or not at all. */
+    /** A pipe takes this many bytes whole or not at all. */
     private static final int ATOMIC_BYTES = 4096;
 
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class Watchdog {
     private static final String NAME = "rondo-watchdog";
     private static final int KILLED_SOME = 9;
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     /** Its arguments are the variable and the directory. It looks again, since a process may fork before it dies. */
     private static final String SCRIPT = """
@@ -96,7 +96,7 @@ public final class Watchdog {
         }
         boolean interrupted = Thread.interrupted();
         try {
-            return shell.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && shell.exitValue() == KILLED_SOME;
+            return shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) && shell.exitValue() == KILLED_SOME;
         } catch (InterruptedException e) {
             interrupted = true;
             return false;

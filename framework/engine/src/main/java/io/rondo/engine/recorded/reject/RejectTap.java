@@ -9,12 +9,12 @@ import java.util.List;
 /** Where the rejects of one step leave it, in one attempt. Until it is connected it drops them, as a sample needs. */
 public final class RejectTap {
     /**
-     * A task that exceeds the job's limit by so many gives up, since the rest of a huge input may be as bad. Below that,
+     * A task that exceeds the job's limit by this many gives up, since the rest of a huge input may be as bad. Below that,
      * it is worth going on for the exact count and the first line.
      */
     private static final int HOPELESS = 100_000;
 
-    /** A block ends when its texts have so many characters. */
+    /** A block ends when its texts have this many characters. */
     private static final int BLOCK_CHARS = 1 << 15;
 
     private final int number;

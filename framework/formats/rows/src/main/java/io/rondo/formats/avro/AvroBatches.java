@@ -23,10 +23,10 @@ import org.apache.avro.io.Decoder;
  * is skipped otherwise.
  */
 final class AvroBatches extends ContainerReader implements SliceBatches {
-    /** A key is the block's offset, shifted by this, plus the row's number in the block. No byte holds so many rows. */
+    /** A key is the block's offset, shifted by this, plus the row's number in the block. No byte holds that many rows. */
     private static final int ROW_BITS = 20;
 
-    /** A batch ends when its rows take so many bytes in their decompressed blocks. */
+    /** A batch ends when its rows take this many bytes in their decompressed blocks. */
     private static final int BATCH_BYTES = 1 << 20;
 
     /** Decodes a value of the file's schema into a row of the columns. It passes a bad row whole before it throws. */

@@ -15,7 +15,7 @@ import java.util.Arrays;
 final class CsvCharset {
     private static final char UNDEFINED = '\uFFFD';
 
-    /** No word of a Western language has so many different letters in a row that are not ASCII. */
+    /** No word of a Western language has this many different letters in a row that are not ASCII. */
     private static final int FOREIGN_LETTERS = 5;
 
     /** How many characters of ASCII show that a text without a byte order mark is UTF-16. */

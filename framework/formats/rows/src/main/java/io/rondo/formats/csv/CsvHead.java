@@ -175,10 +175,10 @@ final class CsvHead {
 
     /** The rows from which a dialect is judged. */
     List<Row> sample(CsvSyntax syntax, int from) throws IOException {
-        return rows(syntax, from, SAMPLE_ROWS, CsvText.GLANCE / 2);
+        return rows(syntax, from, SAMPLE_ROWS, CsvText.SAMPLE_BYTES / 2);
     }
 
-    /** Rows other than blank ones and comments, which begin within so many bytes. They end at a quote left open. */
+    /** Rows other than blank ones and comments, which begin within this many bytes. They end at a quote left open. */
     List<Row> rows(CsvSyntax syntax, int from, int most, int bytes) throws IOException {
         List<Row> rows = new ArrayList<>();
         for (int at = from; rows.size() < most && at - from < bytes && text.hasLine(at); ) {

@@ -77,7 +77,7 @@ public record CsvOptions(
         return with(CsvOption.CHARSET, charset.name());
     }
 
-    /** Skips so many lines at the start of each input file, and looks no further for the header. */
+    /** Skips this many lines at the start of each input file, and looks no further for the header. */
     public CsvOptions withSkippedLines(int lines) {
         return with(CsvOption.SKIP, Integer.toString(lines));
     }

@@ -21,7 +21,7 @@ import java.util.Arrays;
 final class CsvScanner {
     static final int BLOCK = Long.SIZE;
 
-    /** So many separators are listed at once, whether or not the block has them: that is quicker than to ask. */
+    /** This many separators are listed at once, whether or not the block has them: that is quicker than to ask. */
     private static final int LISTED_AT_ONCE = 12;
 
     private static final long EACH_BYTE = 0x0101010101010101L;

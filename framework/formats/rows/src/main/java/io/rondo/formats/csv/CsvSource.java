@@ -70,8 +70,8 @@ final class CsvSource implements Closeable {
     }
 
     private static byte[] peek(InputStream in) throws IOException {
-        in.mark(CsvText.GLANCE);
-        byte[] first = in.readNBytes(CsvText.GLANCE);
+        in.mark(CsvText.SAMPLE_BYTES);
+        byte[] first = in.readNBytes(CsvText.SAMPLE_BYTES);
         in.reset();
         return first;
     }

@@ -17,7 +17,7 @@ final class CsvText {
     static final int WINDOW = 1 << 20;
 
     /** The size of a window for a look at a few lines. */
-    static final int GLANCE = 1 << 16;
+    static final int SAMPLE_BYTES = 1 << 16;
 
     private static final int LINE_END = "\r\n".length();
     private static final int SPARE_BYTES = LINE_END + CsvScanner.BLOCK + Long.BYTES;
@@ -46,7 +46,7 @@ final class CsvText {
         longLine = name;
     }
 
-    /** Reads at least so many bytes at once from now on. */
+    /** Reads at least this many bytes at once from now on. */
     void widen(int least) {
         capacity = Math.max(capacity, least);
     }

@@ -17,7 +17,7 @@ final class HeaderSearch {
     /** How far below a doubtful header a better one is looked for. */
     private static final int RIVAL_LINES = 20;
 
-    /** So many full rows of text above a header are no title. */
+    /** This many full rows of text above a header are no title. */
     private static final int ROWS_OF_TEXT = 3;
 
     private final CsvHead head;
@@ -205,7 +205,7 @@ final class HeaderSearch {
         } catch (BadValue e) {
             return null;
         }
-        List<Row> next = head.rows(syntax, row.next(), 1, CsvText.GLANCE);
+        List<Row> next = head.rows(syntax, row.next(), 1, CsvText.SAMPLE_BYTES);
         boolean fits = next.isEmpty()
                 || (next.get(0).filledWidth() <= header.width() && next.get(0).width() >= header.namedWidth());
         return new Candidate(new CsvTable(syntax, header, row, row.next()), fits);

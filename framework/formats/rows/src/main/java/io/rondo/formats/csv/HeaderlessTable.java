@@ -23,7 +23,7 @@ final class HeaderlessTable {
         CsvTable best = new CsvTable(syntaxes.get(0), narrow ? own : all, null, head.start());
         double bestFit = 0;
         for (CsvSyntax syntax : syntaxes) {
-            List<Row> rows = head.rows(syntax, head.start(), ROWS, CsvText.GLANCE / 2);
+            List<Row> rows = head.rows(syntax, head.start(), ROWS, CsvText.SAMPLE_BYTES / 2);
             for (CsvHeader header : headers) {
                 // One column would fit any delimiter that the file lacks.
                 double fit = header.width() == 1

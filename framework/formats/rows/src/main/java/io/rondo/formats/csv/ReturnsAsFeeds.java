@@ -32,7 +32,7 @@ final class ReturnsAsFeeds extends InputStream {
                 }
                 feeds++;
             } else if (head[at] == '\r' && !quoted) {
-                boolean alone = at + 1 < head.length ? head[at + 1] != '\n' : head.length < CsvText.GLANCE;
+                boolean alone = at + 1 < head.length ? head[at + 1] != '\n' : head.length < CsvText.SAMPLE_BYTES;
                 returns += alone ? 1 : 0;
             }
         }

@@ -14,7 +14,7 @@ final class RowParser {
     /** The result for a row that goes on after the window. */
     static final int UNFINISHED = -1;
 
-    /** Unless one task reads the file, a row's last line begins within so many bytes. {@link RowStarts} needs that. */
+    /** Unless one task reads the file, a row's last line begins within this many bytes. {@link RowStarts} needs that. */
     static final int MAX_SPAN = 128 << 10;
 
     /** Bounds the work for a file in which each line opens a quote. */

@@ -35,7 +35,7 @@ final class RowStarts {
     private static long search(InputFile file, FileSlice slice, CsvSyntax syntax, long from, boolean beginsRow)
             throws IOException {
         long sliceEnd = slice.start() + slice.length();
-        int capacity = (int) Math.min(CsvText.GLANCE, slice.fileLength() - from + 1);
+        int capacity = (int) Math.min(CsvText.SAMPLE_BYTES, slice.fileLength() - from + 1);
         var text = new CsvText(FileStreams.range(file, from, slice.fileLength()), from, capacity);
         if (!beginsRow && !text.dropLine(sliceEnd)) {
             return sliceEnd;

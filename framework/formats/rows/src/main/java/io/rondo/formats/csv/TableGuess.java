@@ -28,7 +28,7 @@ final class TableGuess {
     /** The rows of the head in one syntax, of which {@code alike} have the most frequent width. */
     private record Shape(CsvSyntax syntax, List<Row> rows, int width, int alike) {
         static Shape of(CsvHead head, CsvSyntax syntax) throws IOException {
-            List<Row> rows = head.rows(syntax, head.start(), 1000, CsvText.GLANCE);
+            List<Row> rows = head.rows(syntax, head.start(), 1000, CsvText.SAMPLE_BYTES);
             Map<Integer, Integer> counts = new HashMap<>();
             int width = 1;
             int alike = 0;

@@ -18,7 +18,7 @@ import java.util.List;
  * path of members. Broken syntax ends the file, since nothing then says where the next row begins.
  */
 final class DocumentRows extends JsonRows {
-    /** A batch ends when its rows have so many bytes. */
+    /** A batch ends when its rows have this many bytes. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private final List<String> members;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class MemberSearch {
     private static final int MAX_DEPTH = 4;
 
-    /** A file that begins with so many broken rows is no JSON, which its reader will say. */
+    /** A file that begins with this many broken rows is no JSON, which its reader will say. */
     private static final int MAX_BROKEN_ROWS = 100;
 
     private final RowType<?> type;

@@ -28,7 +28,7 @@ final class Footer {
     /** A file ends with the footer's length and the magic. */
     private static final int TAIL_BYTES = 8;
 
-    /** Most footers lie within so many of a file's last bytes, but that of a large file has many row groups. */
+    /** Most footers lie within this many of a file's last bytes, but that of a large file has many row groups. */
     private static final int USUAL_BYTES = 64 << 10;
 
     private static final int USUAL_BYTES_OF_LARGE = 512 << 10;

@@ -25,7 +25,7 @@ import org.apache.parquet.column.Encoding;
  * from 0.
  */
 final class ParquetBatches implements SliceBatches {
-    /** Long rows come in smaller batches, of about so many bytes. */
+    /** Long rows come in smaller batches, of about this many bytes. */
     private static final long BATCH_BYTES = 4 << 20;
 
     private static final int[] ALL_ROWS = new int[Column.BATCH_ROWS];

@@ -30,7 +30,7 @@ public enum FileFormat {
     private static final int HEAD_BYTES = 256;
     private static final int TRIED_ROWS = 100;
 
-    /** A text is taken for CSV only if it has so many good rows for each bad one. */
+    /** A text is taken for CSV only if it has this many good rows for each bad one. */
     private static final int GOOD_PER_BAD = 10;
 
     private final String title;

@@ -65,7 +65,7 @@ public final class StoredValues {
         return new BadValue(time + " is beyond the times that the format can hold");
     }
 
-    /** The time that lies so many ticks after 1970: an Instant if {@code utc}, else a LocalDateTime. */
+    /** The time that lies this many ticks after 1970: an Instant if {@code utc}, else a LocalDateTime. */
     public static Object timestamp(long ticks, long perSecond, boolean utc) {
         long seconds = Math.floorDiv(ticks, perSecond);
         int nanos = (int) (Math.floorMod(ticks, perSecond) * (NANOS_PER_SECOND / perSecond));
@@ -74,7 +74,7 @@ public final class StoredValues {
                 : LocalDateTime.ofEpochSecond(seconds, nanos, ZoneOffset.UTC);
     }
 
-    /** The time that lies so many ticks after midnight. */
+    /** The time that lies this many ticks after midnight. */
     public static LocalTime time(long ticks, long perSecond) {
         if (ticks < 0 || ticks / perSecond >= Duration.ofDays(1).toSeconds()) {
             throw new BadValue("a time lies outside of the day");

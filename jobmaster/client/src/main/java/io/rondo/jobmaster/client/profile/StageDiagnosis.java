@@ -30,10 +30,10 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     /** Smaller differences between workers come from polls and reports. */
     private static final long MIN_DELAY_MILLIS = 200;
 
-    /** A task stands out with so many times the mean of the others. */
+    /** A task stands out with this many times the mean of the others. */
     private static final double OUTLIER_FACTOR = 3;
 
-    /** The first task of a process may take so much longer than later ones. */
+    /** The first task of a process may take this much longer than later ones. */
     private static final long WARM_UP_MILLIS = 5_000;
 
     private static final long MIN_SPILLED_BYTES = 1 << 20;

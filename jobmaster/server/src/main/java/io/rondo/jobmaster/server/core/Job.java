@@ -41,7 +41,7 @@ record Job(
         Map<String, Long> takenFrom,
         long version,
         long mapsVersion) {
-    /** After so many failures on one worker, the job avoids it. */
+    /** After this many failures on one worker, the job avoids it. */
     private static final int TOO_MANY_FAILURES = 3;
 
     static Job submitted(String id, long number, JobSubmission submission, long time) {

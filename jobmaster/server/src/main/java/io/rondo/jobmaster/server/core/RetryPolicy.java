@@ -10,9 +10,9 @@ import java.util.Set;
  * Decides what happens after an attempt has failed. {@code RetryPolicyTest} has the complete table.
  *
  * @param maxAttempts failures after which a task is not retried, as Hadoop's {@code mapreduce.map.maxattempts}
- * @param insists whether to retry even a failure that looks deterministic
+ * @param retriesAll whether to retry even a failure that looks deterministic
  */
-record RetryPolicy(int maxAttempts, boolean insists) {
+record RetryPolicy(int maxAttempts, boolean retriesAll) {
     /** The master keeps every attempt of a running job. */
     private static final int MAX_OF_JOB = 100;
 
@@ -84,11 +84,11 @@ record RetryPolicy(int maxAttempts, boolean insists) {
     }
 
     private boolean isPermanent(ErrorKind kind, int failuresBefore, int sameBefore) {
-        boolean deterministic = !insists && kind == ErrorKind.USER && sameBefore + 1 >= DETERMINISTIC_FAILURES;
+        boolean deterministic = !retriesAll && kind == ErrorKind.USER && sameBefore + 1 >= DETERMINISTIC_FAILURES;
         return deterministic || failuresBefore + 1 >= maxAttempts;
     }
 
-    /** The pause after so many failures: none after the first, then pauses that double up to half a minute. */
+    /** The pause after this many failures: none after the first, then pauses that double up to half a minute. */
     static long pauseMillis(int failures) {
         return failures < 2 ? 0 : FIRST_PAUSE_MILLIS << Math.min(failures - 2, MAX_DOUBLINGS);
     }

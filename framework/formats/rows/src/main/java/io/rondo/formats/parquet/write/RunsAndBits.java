@@ -11,7 +11,7 @@ final class RunsAndBits {
 
     /** Values are packed in groups of this many. */
     private static final int GROUP = 8;
-    /** So many groups have a header of one byte. */
+    /** This many groups have a header of one byte. */
     private static final int MAX_PACKED = 63 * GROUP;
     /** A run with its header, and the header of the groups after it, take about this many bits. */
     private static final int RUN_BITS = 32;

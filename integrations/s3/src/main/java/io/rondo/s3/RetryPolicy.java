@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The pauses between the tries of one request. */
-final class Patience {
+final class RetryPolicy {
     static final Duration AT_FIRST = Duration.ofSeconds(2);
     static final Duration LONGEST = Duration.ofMinutes(2);
     private static final long LONGEST_PAUSE_MILLIS = 5000;
