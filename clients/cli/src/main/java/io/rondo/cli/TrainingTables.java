@@ -52,6 +52,7 @@ final class TrainingTables {
         String parquet = directory.resolve("items").toString();
         try (Rondo rondo = Rondo.embedded()) {
             rondo.run(Convert.class, csv, parquet);
+            // It is planned as a large job is, so that those classes are cached too.
             rondo.setting(SettingKey.BATCH_THRESHOLD.key(), "0")
                     .run(
                             Query.class,
@@ -59,8 +60,7 @@ final class TrainingTables {
                             parquet,
                             directory.resolve("answer").toString(),
                             directory.resolve("copy").toString());
-            rondo.setting(SettingKey.BATCH_THRESHOLD.key(), "0")
-                    .setting(SettingKey.REDUCERS.key(), "2")
+            rondo.setting(SettingKey.REDUCERS.key(), "2")
                     .run(
                             Shares.class,
                             parquet + "{,.parquet}",

@@ -93,13 +93,11 @@ class TableJobsTest {
                     .commit();
         }
         Path out = directory.resolve("out");
-        TestJob unfit = TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "numbered")
-                .setting("rondo.batch-threshold", 0);
+        TestJob unfit = TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "numbered");
         String message =
                 assertThrows(TestJobFailed.class, () -> cluster.run(unfit)).getMessage();
         assertTrue(message.contains("in column name, \"n0\" cannot be read as int"), message);
         cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "named")
-                .setting("rondo.batch-threshold", 0)
                 .setting("rondo.split-size", "16k"));
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 2999L), ids(out));
     }

@@ -119,8 +119,7 @@ class RandomTablesTest {
         Path plain = outputs.resolve("plain");
         Path batched = outputs.resolve("batched");
         LocalJobRunner.Result oracle = LocalJobRunner.run(job(seed, plain, true));
-        TestJob job =
-                job(seed, batched, false).setting("rondo.batch-threshold", 0).setting("rondo.max-attempts", 1);
+        TestJob job = job(seed, batched, false).setting("rondo.max-attempts", 1);
         assertEquals(own(oracle.counters()), own(cluster.run(job).counters()), "counters");
         for (int number = 0; number < program.outputs().size(); number++) {
             Written output = program.outputs().get(number);

@@ -93,9 +93,8 @@ class AggregatesInBatchesTest {
     })
     void bothRunnersGiveTheExpectedRecords(String kind, String records, MiniCluster cluster) throws Exception {
         String expected = records.replace(':', '\t').replace(';', '\n');
-        TestJob job = TestJob.of(Sales.class, kind, directory.resolve("out"))
-                .setting("rondo.batch-threshold", 0)
-                .reducers(1);
+        TestJob job = TestJob.of(Sales.class, kind, directory.resolve("out")).reducers(1);
+
         assertEquals(expected, LocalJobRunner.run(job).text("main"));
         cluster.run(job);
         assertEquals(expected, Files.readString(directory.resolve("out/part-r-00000")));

@@ -88,7 +88,7 @@ class RejectedRowsTest {
     private TestJob job() {
         return TestJob.of(Sales.class, directory)
                 .setting("rondo.rejects", directory.resolve("bad"))
-                .setting("rondo.batch-threshold", 0)
+                .setting("rondo.batch-threshold", 0) // a task then reads several splits
                 .setting("rondo.split-size", "16k")
                 .reducers(1);
     }

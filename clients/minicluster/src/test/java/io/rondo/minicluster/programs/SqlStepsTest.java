@@ -63,9 +63,8 @@ class SqlStepsTest {
         return TestJob.of(program, directory.resolve("out")).reducers(2);
     }
 
-    /** The cluster works on batches and tables, and the local runner on single records. */
-    private TestJob inBatches(Class<? extends Program> program, String broadcastLimit) {
-        return job(program).setting("rondo.batch-threshold", 0).setting("rondo.broadcast-limit", broadcastLimit);
+    private TestJob job(Class<? extends Program> program, String broadcastLimit) {
+        return job(program).setting("rondo.broadcast-limit", broadcastLimit);
     }
 
     /**
@@ -118,7 +117,7 @@ class SqlStepsTest {
             expected.addAll(b == null ? List.of("anti " + a) : List.of("inner " + a + b, "semi " + a));
         }
         RIGHT.stream().filter(b -> partner(b, LEFT) == null).forEach(b -> expected.add("full null" + b));
-        assertEquals(sorted(expected), run(cluster, inBatches(NullJoins.class, broadcastLimit), SqlStepsTest::sorted));
+        assertEquals(sorted(expected), run(cluster, job(NullJoins.class, broadcastLimit), SqlStepsTest::sorted));
     }
 
     private static Row partner(Row row, List<Row> others) {
@@ -147,7 +146,7 @@ class SqlStepsTest {
                 .boxed()
                 .flatMap(n -> Stream.of(n + "b", n + "a"))
                 .toList();
-        assertEquals(expected, run(cluster, inBatches(SortedIntoOneFile.class, "1m"), lines -> lines));
+        assertEquals(expected, run(cluster, job(SortedIntoOneFile.class, "1m"), lines -> lines));
         assertEquals(expected, Files.readAllLines(directory.resolve("out/part-r-00000")));
     }
 
@@ -201,8 +200,7 @@ class SqlStepsTest {
                 + "join 10.5 10.50;join 10.5 10.500;join 100 100.0;pair;pair;pair;pair;unknown 7";
         assertEquals(
                 expected,
-                String.join(
-                        ";", run(cluster, inBatches(RecordsAndDecimals.class, broadcastLimit), SqlStepsTest::sorted)));
+                String.join(";", run(cluster, job(RecordsAndDecimals.class, broadcastLimit), SqlStepsTest::sorted)));
     }
 
     /** Nothing stands between the shuffle and the output, so a cluster passes the keys as views. */
@@ -252,7 +250,7 @@ class SqlStepsTest {
     void eachKindOfGroupTakesNullKeysTogether(MiniCluster cluster) throws Exception {
         assertEquals(
                 List.of("cogroup [0, 3][1, 4]", "count 2", "group [0, 3]", "sorted [0, 3]"),
-                run(cluster, inBatches(NullGroups.class, "0"), SqlStepsTest::sorted));
+                run(cluster, job(NullGroups.class, "0"), SqlStepsTest::sorted));
     }
 
     /** Its functions spoil the arrays that they are given. */

@@ -44,7 +44,7 @@ class GeneratedTablesTest {
                     Path output = outputs.resolve("q" + query);
                     TestJob job = TestJob.of(Tpch.class, query, tables, output);
                     TpchAnswers.check(query, LocalJobRunner.run(job).text("main"));
-                    cluster.run(inBatches(job));
+                    cluster.run(job);
                     TpchAnswers.check(query, TpchAnswers.read(output));
                 }));
     }
@@ -74,13 +74,9 @@ class GeneratedTablesTest {
         TestJob job = TestJob.of(Tpch.class, query, tables, output, "--decimals");
         String answer = LocalJobRunner.run(job).text("main");
         TpchAnswers.check(query, answer);
-        cluster.run(inBatches(job));
+        cluster.run(job);
         assertEquals(TpchAnswers.rows(answer), TpchAnswers.rows(TpchAnswers.read(output)));
         return TpchAnswers.rows(answer);
-    }
-
-    private static TestJob inBatches(TestJob job) {
-        return job.setting("rondo.batch-threshold", 0);
     }
 
     private static List<BigDecimal> numbers(List<String> fields) {

@@ -171,7 +171,7 @@ final class SameResults implements Workflow {
 
     private static void badRowsAreSetAside(Jobs jobs) throws Exception {
         Files.writeString(Path.of("ids.csv"), "id,name\n" + "1,a name\n".repeat(2000) + "two,b\n");
-        Jobs cut = jobs.setting("rondo.split-size", "8k").setting("rondo.batch-threshold", "0");
+        Jobs cut = jobs.setting("rondo.split-size", "8k");
         JobResult result = cut.setting("rondo.rejects", "bad-ids")
                 .run(plan -> plan.read(Csv.rows("ids.csv", Row.class))
                         .groupBy(Row::name)

@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Dataset;
 import io.rondo.api.Input;
+import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFormat;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Stage;
@@ -14,10 +19,17 @@ import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FewerTasksTest {
     record Sale(long shop) {}
@@ -61,6 +73,26 @@ class FewerTasksTest {
         assertEquals(
                 List.of(1, 1, 1),
                 slicesOfTasks(3, sales -> sales.groupBy(Sale::shop).count()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6", "160k, 6", "161k, 20"})
+    void theBatchThresholdSaysFromWhichSizeOnSplitsAreMerged(String threshold, int tasks, @TempDir Path directory)
+            throws IOException {
+        Path file = Files.write(directory.resolve("sales"), new byte[160 << 10]);
+        Input<Long, Sale> sales = new Input<>(List.of(file.toString()), UNREAD, Long.class, Sale.class);
+        Program counts =
+                (plan, args) -> plan.read(sales).groupBy(Sale::shop).count().write(Text.table("out"));
+        JobRequest request = JobRequest.of(
+                new LoadedProgram(counts, null),
+                List.of(),
+                List.of(),
+                Map.of("rondo.batch-threshold", threshold, "rondo.split-size", "8k"),
+                Settings.of(Map.of(SettingKey.SLOTS.key(), "2")),
+                false);
+        JobPlanner planner =
+                new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
+        assertEquals(tasks, planner.explain(request).graph().stages().get(0).tasks());
     }
 
     @Test
