@@ -3,7 +3,7 @@ package io.rondo.tests.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rondo.engine.planner.JobClassLoader;
+import io.rondo.engine.planned.job.JobClassLoader;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
