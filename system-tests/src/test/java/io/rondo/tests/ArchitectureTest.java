@@ -2,6 +2,7 @@ package io.rondo.tests;
 
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -17,7 +18,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.OutputFormat;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.Source;
 import io.rondo.base.leader.Handlers;
+import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.jobmaster.server.core.JobRecord;
 import java.beans.XMLDecoder;
 import java.io.IOException;
@@ -254,6 +260,22 @@ class ArchitectureTest {
             }
         }
         assertEquals(Set.of(), naming);
+    }
+
+    /** Else a worker of an earlier release would be given the job. */
+    @Test
+    void hadoopsConnectorsAreMarked() {
+        check(classes()
+                .that()
+                .resideInAPackage("io.rondo.mapreduce..")
+                .and()
+                .areTopLevelClasses()
+                .and(assignableTo(Source.class)
+                        .or(assignableTo(Sink.class))
+                        .or(assignableTo(InputFormat.class))
+                        .or(assignableTo(OutputFormat.class)))
+                .should()
+                .implement(HadoopConnector.class));
     }
 
     @Test

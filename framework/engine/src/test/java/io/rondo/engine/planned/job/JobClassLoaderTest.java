@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.rondo.api.Program;
 import io.rondo.mine.Service;
 import io.rondo.mine.Service.EnginesProvider;
-import io.rondo.mine.Service.Provider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -63,7 +62,7 @@ class JobClassLoaderTest {
     @Test
     void aJobUsesItsOwnClassesAndProviders() throws Exception {
         URL engines = jar("engine.jar", EnginesProvider.class.getName());
-        URL jobs = jar("job.jar", Provider.class.getName(), Service.class, Provider.class);
+        URL jobs = jar("job.jar", Service.Provider.class.getName(), Service.class, Service.Provider.class);
         try (JobClassLoader engine =
                         new JobClassLoader(List.of(engines), getClass().getClassLoader());
                 JobClassLoader job = new JobClassLoader(List.of(jobs), engine)) {
@@ -76,7 +75,7 @@ class JobClassLoaderTest {
     @Test
     void aSharedServiceHasAllProvidersWithTheJobsFirst() throws Exception {
         URL engines = jar("engine.jar", EnginesProvider.class.getName());
-        URL jobs = jar("job.jar", Provider.class.getName());
+        URL jobs = jar("job.jar", Service.Provider.class.getName());
         try (JobClassLoader engine =
                         new JobClassLoader(List.of(engines), getClass().getClassLoader());
                 JobClassLoader job = new JobClassLoader(List.of(jobs), engine)) {
