@@ -1,5 +1,6 @@
 package io.rondo.engine.data.batch;
 
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
 
 /**
@@ -21,6 +22,25 @@ public final class Column {
 
     /** Which numbers are null. It is null itself if none is, and always in a column of objects. */
     public boolean[] nulls;
+
+    /**
+     * Null unless the column is packed. Then its values are encodings in these bytes, and each of its {@link #numbers} is the
+     * {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a sorted shuffle.
+     */
+    public ByteOutput packed;
+
+    /** Where an encoding starts, in the upper half, and its length, in the lower. */
+    public static long span(int start, int end) {
+        return (long) start << Integer.SIZE | (end - start);
+    }
+
+    public int start(int row) {
+        return (int) (numbers[row] >>> Integer.SIZE);
+    }
+
+    public int length(int row) {
+        return (int) numbers[row];
+    }
 
     private Column(long[] numbers, Object[] objects) {
         this.numbers = numbers;

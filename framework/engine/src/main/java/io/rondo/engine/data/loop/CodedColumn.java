@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
  *
  * @param codec encodes what the column holds
  */
-record CodedColumn(Codec<Object> codec, UnaryOperator<Object> into, UnaryOperator<Object> outOf) {
+record CodedColumn(Codec<Object> codec, UnaryOperator<Object> into, UnaryOperator<Object> outOf)
+        implements Shape.Coded {
     static CodedColumn ofEncodings(Codec<Object> values) {
         ByteOutput out = new ByteOutput(64);
         UnaryOperator<Object> encode = value -> {
@@ -28,7 +29,8 @@ record CodedColumn(Codec<Object> codec, UnaryOperator<Object> into, UnaryOperato
                 bytes -> Copies.detached(values.decode((byte[]) bytes)));
     }
 
-    RowGetter getter() {
+    @Override
+    public RowGetter getter() {
         return new RowGetter() {
             private Object[] objects;
 
@@ -49,7 +51,8 @@ record CodedColumn(Codec<Object> codec, UnaryOperator<Object> into, UnaryOperato
         };
     }
 
-    RowSetter setter() {
+    @Override
+    public RowSetter setter() {
         return new RowSetter() {
             private Object[] objects;
 

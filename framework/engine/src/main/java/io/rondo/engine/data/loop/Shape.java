@@ -63,23 +63,27 @@ public final class Shape {
     private final List<Shape> sides;
 
     /** Null unless the shape was made with a codec. */
-    private final CodedColumn coded;
+    private final Coded coded;
+
+    /** A single column for which no class is generated. */
+    interface Coded {
+        Codec<Object> codec();
+
+        RowGetter getter();
+
+        RowSetter setter();
+    }
 
     private Shape(Class<?> type, boolean record, List<Class<?>> columns, BitSet needed) {
         this(type, record, columns, needed, List.of(), null);
     }
 
-    private Shape(Class<?> column, CodedColumn coded) {
+    private Shape(Class<?> column, Coded coded) {
         this(column, false, List.of(column), first(1), List.of(), coded);
     }
 
     private Shape(
-            Class<?> type,
-            boolean record,
-            List<Class<?>> columns,
-            BitSet needed,
-            List<Shape> sides,
-            CodedColumn coded) {
+            Class<?> type, boolean record, List<Class<?>> columns, BitSet needed, List<Shape> sides, Coded coded) {
         this.coded = coded;
         this.sides = sides;
         this.type = type;
@@ -122,6 +126,15 @@ public final class Shape {
      */
     public static Shape encoded(Codec<Object> codec) {
         return new Shape(byte[].class, CodedColumn.ofEncodings(codec));
+    }
+
+    /** The same in a {@linkplain Column#packed packed} column. */
+    public static Shape packed(Codec<Object> keys) {
+        return new Shape(long.class, new PackedKeys(keys));
+    }
+
+    public boolean isPacked() {
+        return coded instanceof PackedKeys;
     }
 
     /**

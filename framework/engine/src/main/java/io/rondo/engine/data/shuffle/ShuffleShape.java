@@ -4,6 +4,7 @@ import io.rondo.api.Combiner;
 import io.rondo.api.Partitioner;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,15 @@ public record ShuffleShape<K, V>(
             List<byte[]> boundaries,
             int partitions) {
         this(keys, values, fold, partitioner, boundaries, partitions, new GroupPartitions());
+    }
+
+    /** Encodes a key, or copies an {@link EncodedKey}. */
+    public void writeKey(K key, ByteOutput out) {
+        if (key instanceof EncodedKey encoded) {
+            out.write(encoded.bytes, encoded.offset, encoded.length);
+        } else {
+            keys.write(key, out);
+        }
     }
 
     /** The partition of an encoded key. */

@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -31,7 +32,9 @@ public final class LocalShuffle<K, V> {
 
     /** The same for a task that has codecs and a partitioner of its own. */
     public void add(ShuffleShape<K, V> own, K key, V value) {
-        byte[] encoded = own.keys().encode(key);
+        ByteOutput out = new ByteOutput(32);
+        own.writeKey(key, out);
+        byte[] encoded = Arrays.copyOf(out.bytes, out.position);
         parts.get(own.partition(encoded, 0, encoded.length))
                 .add(new EncodedRecord(encoded, own.values().encode(value)));
     }

@@ -7,16 +7,22 @@ import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.plan.bytes.ByteOutput;
 
 /**
  * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
  * failure stays, even if that code catches it, and other threads are refused.
  */
 final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
+    private static final int PACKED_BYTES = 64 << 10;
+
     private final BatchHost host;
     private final Cursor cursor;
     private final Results keys;
     private final Results values;
+    /** Null unless the keys are packed. */
+    private final ByteOutput packed;
+
     private final BatchSink next;
     private final Pace pace;
     private final TaskThread thread = new TaskThread();
@@ -30,6 +36,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         this.cursor = host.cursor();
         this.keys = Results.of(layout.keys());
         this.values = Results.of(layout.values());
+        this.packed = layout.keys().isPacked() ? keys.columns()[0].packed : null;
         this.next = next;
         this.pace = new Pace(layout.keys(), layout.values());
     }
@@ -51,7 +58,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     public void filled() {
         places[count] = cursor.place();
         offsets[count] = cursor.offset();
-        if (++count >= pace.rows()) {
+        if (++count >= pace.rows() || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
     }

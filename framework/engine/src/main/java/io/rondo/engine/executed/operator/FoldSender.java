@@ -5,6 +5,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Shuffle;
@@ -51,6 +52,7 @@ final class FoldSender implements BatchSink {
     private final ChunkEmitter chunks;
 
     private final FoldedRows groups;
+    private final EncodedKey encodedKey = new EncodedKey();
     private int unsearched;
     private boolean growing;
     private long rows;
@@ -142,16 +144,25 @@ final class FoldSender implements BatchSink {
         FoldedRows.Parts parts = new FoldedRows.Parts(states);
         Columnar columnar = fold.columnar();
         return batch -> {
-            keys.bind(batch.keys(fold.keys()));
+            Column[] keyColumns = batch.keys(fold.keys());
+            keys.bind(keyColumns);
             for (int part = 0; part < states.size(); part++) {
                 parts.bind(part, FoldedRows.states(batch, states, part));
             }
             Cursor cursor = batch.enter(host.cursor());
             for (int row = 0; row < batch.count(); row++) {
                 cursor.row = row;
-                out.emit(keys.get(row), columnar.partial().apply(parts.get(row)));
+                Object key = fold.keys().isPacked() ? encoded(keyColumns[0], row) : keys.get(row);
+                out.emit(key, columnar.partial().apply(parts.get(row)));
             }
         };
+    }
+
+    private EncodedKey encoded(Column keys, int row) {
+        encodedKey.bytes = keys.packed.bytes;
+        encodedKey.offset = keys.start(row);
+        encodedKey.length = keys.length(row);
+        return encodedKey;
     }
 
     void finish() throws Exception {

@@ -87,7 +87,7 @@ final class SortBuffer<K, V> {
         boolean added = false;
         try {
             arena.begin(entries == 0);
-            shape.keys().write(key, arena);
+            shape.writeKey(key, arena);
             int keyLength = arena.position - start;
             shape.values().write(value, arena);
             int partition = key instanceof RawKey raw ? raw.partition : shape.partition(arena.bytes, start, keyLength);

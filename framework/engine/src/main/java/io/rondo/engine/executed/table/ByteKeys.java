@@ -1,16 +1,18 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.TableHash;
+import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
-import io.rondo.plan.bytes.Utf8;
 import java.util.Arrays;
-import java.util.BitSet;
 
 /**
- * Keys that are one string or one encoding. They lie in one array, so the table holds no object. A slot is three adjacent
+ * Keys that are one string, or {@linkplain Column#packed packed}. They lie in one array, so the table holds no object. A slot is three adjacent
  * longs, so that a search for a key of up to 16 bytes reads one place in memory, and needs no loop over the bytes:
  *
  * <pre>
@@ -38,7 +40,6 @@ final class ByteKeys implements KeyTable {
         0, 0xFFL, 0xFFFFL, 0xFFFFFFL, 0xFFFFFFFFL, 0xFFFFFFFFFFL, 0xFFFFFFFFFFFFL, 0xFFFFFFFFFFFFFFL, -1L
     };
 
-    private static final int NONE = -1;
     /** The bytes of a key besides its own: its start, and two slots on average. */
     private static final int OVERHEAD = 52;
 
@@ -49,30 +50,31 @@ final class ByteKeys implements KeyTable {
     private static final int READ_AHEAD = 128;
 
     private final boolean strings;
+    private final Codec<Object> text = Codecs.shuffleKey(DataType.of(String.class));
+    private final ByteInput in = new ByteInput();
     private final ByteOutput known = new ByteOutput(256);
     /** Where each key starts; the element after the last is the end of the last key. */
     private int[] starts = new int[FIRST_SLOTS];
 
-    private final BitSet nulls = new BitSet();
     private int size;
     private long[] slots = new long[SLOT * FIRST_SLOTS];
     private int mask = FIRST_SLOTS - 1;
-    private int nullKey = NONE;
 
-    // The keys that are being searched.
-    private final ByteOutput wanted = new ByteOutput(256);
-    private final int[] wantedStarts = new int[READ_AHEAD + 1];
+    /** The strings that are being searched, as they would be packed. */
+    private final Column texts = Column.ofNumbers(Column.BATCH_ROWS);
+
     private final long[] hashes = new long[READ_AHEAD];
     /** The sum of the slots that were read ahead. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
     private long touched;
 
     ByteKeys(Shape shape) {
-        this.strings = shape.type() == String.class;
+        this.strings = !shape.isPacked();
+        texts.packed = new ByteOutput(256);
     }
 
     static boolean holds(Shape shape) {
-        return shape.type() == String.class || shape.type() == byte[].class;
+        return shape.type() == String.class || shape.isPacked();
     }
 
     @Override
@@ -87,12 +89,13 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public Column[] range(int from, int count) {
-        Column keys = Column.ofObjects(count);
+        Column keys = strings ? Column.ofObjects(count) : Column.ofNumbers(count);
+        keys.packed = strings ? null : known;
         for (int key = from; key < from + count; key++) {
-            if (!nulls.get(key)) {
-                keys.objects[key - from] = strings
-                        ? Utf8.decode(known.bytes, starts[key], starts[key + 1] - starts[key])
-                        : Arrays.copyOfRange(known.bytes, starts[key], starts[key + 1]);
+            if (!strings) {
+                keys.numbers[key - from] = Column.span(starts[key], starts[key + 1]);
+            } else {
+                keys.objects[key - from] = text.read(in.reset(known.bytes, starts[key], starts[key + 1] - starts[key]));
             }
         }
         return new Column[] {keys};
@@ -100,40 +103,36 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public void add(Column[] batch, int[] rows, int count, int[] found) {
-        Object[] keys = batch[0].objects;
         for (int from = 0; from < count; from += READ_AHEAD) {
             int some = Math.min(READ_AHEAD, count - from);
             reserve(some);
-            encode(keys, rows, from, some);
+            Column keys = packed(batch[0], rows, from, some);
+            keys.packed.ensure(INLINE);
+            byte[] bytes = keys.packed.bytes;
+            for (int i = 0; i < some; i++) {
+                hashes[i] = hash(bytes, keys.start(rows[from + i]), keys.length(rows[from + i]));
+            }
             if (mask >= CACHED_SLOTS) {
                 readAhead(some);
             }
             for (int i = 0; i < some; i++) {
-                found[from + i] = keys[rows[from + i]] == null
-                        ? nullKey()
-                        : search(wantedStarts[i], wantedStarts[i + 1] - wantedStarts[i], hashes[i]);
+                found[from + i] = search(bytes, keys.start(rows[from + i]), keys.length(rows[from + i]), hashes[i]);
             }
         }
     }
 
-    private void encode(Object[] keys, int[] rows, int from, int count) {
-        wanted.position = 0;
-        for (int i = 0; i < count; i++) {
-            write(keys[rows[from + i]], wanted);
-            wantedStarts[i + 1] = wanted.position;
+    private Column packed(Column keys, int[] rows, int from, int count) {
+        if (!strings) {
+            return keys;
         }
-        wanted.ensure(INLINE);
-        for (int i = 0; i < count; i++) {
-            hashes[i] = hash(wanted.bytes, wantedStarts[i], wantedStarts[i + 1] - wantedStarts[i]);
+        ByteOutput out = texts.packed;
+        out.position = 0;
+        for (int i = from; i < from + count; i++) {
+            int start = out.position;
+            text.write(keys.objects[rows[i]], out);
+            texts.numbers[rows[i]] = Column.span(start, out.position);
         }
-    }
-
-    private static void write(Object key, ByteOutput out) {
-        if (key instanceof String text) {
-            Utf8.encode(text, out);
-        } else if (key instanceof byte[] bytes) {
-            out.write(bytes, 0, bytes.length);
-        }
+        return texts;
     }
 
     /** A slot may lie in two lines of the cache. */
@@ -146,16 +145,7 @@ final class ByteKeys implements KeyTable {
         touched += sum;
     }
 
-    private int nullKey() {
-        if (nullKey == NONE) {
-            nulls.set(size);
-            nullKey = endKey();
-        }
-        return nullKey;
-    }
-
-    private int search(int start, int length, long hash) {
-        byte[] bytes = wanted.bytes;
+    private int search(byte[] bytes, int start, int length, long hash) {
         long first = word(bytes, start, length);
         long second = word(bytes, start + Long.BYTES, length - Long.BYTES);
         long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << Integer.SIZE;
@@ -228,10 +218,9 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public void addUnsearched(Column[] batch, int[] rows, int count, int[] found) {
+        Column keys = packed(batch[0], rows, 0, count);
         for (int i = 0; i < count; i++) {
-            Object key = batch[0].objects[rows[i]];
-            nulls.set(size, key == null);
-            write(key, known);
+            known.write(keys.packed.bytes, keys.start(rows[i]), keys.length(rows[i]));
             found[i] = endKey();
         }
     }
@@ -244,8 +233,7 @@ final class ByteKeys implements KeyTable {
     @Override
     public void clear() {
         Arrays.fill(slots, 0);
-        nulls.clear();
-        nullKey = NONE;
+
         known.position = 0;
         size = 0;
     }

@@ -141,20 +141,21 @@ public final class Layouts {
         return before(step, 0).flatMap(in -> fold(step.action(), in)).filter(fold -> fold.keys.isHashable());
     }
 
-    /** The fold of any shuffle that has one. Keys and values that no batch can hold are encoded and copied. */
+    /** The fold of single records of any types into a sorted shuffle. */
     public Fold foldOfAny(Step step, ShuffleFormat format) {
         Combiner<Object> merge = format.fold().orElseThrow();
-        Shape keys = keys(step, 0, format);
+        Shape keys = hashableKeys(step, 0)
+                .filter(shape -> shape.type() != String.class)
+                .orElseGet(() -> Shape.packed(format.keys()));
         return values(step, 0)
                 .map(values -> new Fold(keys, values, Columnar.ofValues(merge, values)))
                 .orElseGet(() -> Fold.ofMutable(keys, format.values(), merge));
     }
 
-    private Shape keys(Step step, int input, ShuffleFormat format) {
+    private Optional<Shape> hashableKeys(Step step, int input) {
         return StepTypes.known(input(step, input).types().keys())
                 .map(type -> Shape.of(type.type()))
-                .filter(Shape::isHashable)
-                .orElseGet(() -> Shape.encoded(format.keys()));
+                .filter(Shape::isHashable);
     }
 
     private Optional<Shape> values(Step step, int input) {
@@ -237,7 +238,8 @@ public final class Layouts {
             return new Join(
                     before(step, left).orElseThrow(), before(step, right).orElseThrow(), after(step));
         }
-        Shape keys = keys(step, left, join.left());
+        Shape keys = hashableKeys(step, left)
+                .orElseGet(() -> Shape.encoded(join.left().keys()));
         return new Join(
                 new Layout(
                         keys,

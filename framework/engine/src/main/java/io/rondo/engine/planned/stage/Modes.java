@@ -85,8 +85,11 @@ public final class Modes {
             return hasLoop(each.each().form())
                     && layouts.before(step, 0).isPresent()
                     && layouts.after(step).isPresent();
-        } else if (operation instanceof Operation.Each || folds(operator)) {
+        } else if (operation instanceof Operation.Each) {
             return layouts.fold(step).isPresent();
+        } else if (operation instanceof Operation.Send send && folds(operator)) {
+            return layouts.fold(step).isPresent()
+                    && (givenBatches.get(operator.id()) || send.shuffle().inChunks());
         } else if (operation instanceof Operation.HashJoin || measuresRecords(operator)) {
             return broadcastJoin(step).result().isPresent();
         } else if (operation instanceof Operation.Send send) {
@@ -115,10 +118,10 @@ public final class Modes {
 
     /** The fold of an operator that {@link #folds}. */
     public Layouts.Fold foldOf(Operator send) {
-        return layouts.fold(send.step())
-                .orElseGet(() -> layouts.foldOfAny(
-                        send.step(),
-                        ((Operation.Send) send.operation()).shuffle().format()));
+        Shuffle shuffle = ((Operation.Send) send.operation()).shuffle();
+        return takesBatches(send)
+                ? layouts.fold(send.step()).orElseThrow()
+                : layouts.foldOfAny(send.step(), shuffle.format());
     }
 
     private static boolean hasLoop(Form form) {

@@ -11,10 +11,12 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.ValueCodec;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.planned.stage.Layouts.Fold;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Values of any type are folded into one for each key, in tables of any size. */
 class FoldSenderTest {
     private static final Shape TEXT = Shape.of(String.class);
-    private static final Shape ENCODED_TEXT = Shape.encoded(Codecs.key(DataType.of(String.class)));
+    private static final Codec<Object> KEYS = Codecs.shuffleKey(DataType.of(String.class));
 
     private record Row(String key, Object value) {}
 
@@ -38,12 +40,19 @@ class FoldSenderTest {
         TestHost host = new TestHost(() -> null);
         List<Row> sent = new ArrayList<>();
         FoldSender sender =
-                new FoldSender(fold, maxBytes, host, null, (key, value) -> sent.add(new Row((String) key, value)));
+                new FoldSender(fold, maxBytes, host, null, (key, value) -> sent.add(new Row(text(key), value)));
         Collector collector = new Collector(new Layout(fold.keys(), fold.values()), host, sender);
         mapper.accept(collector.emitter());
         collector.flush();
         sender.finish();
         return sent;
+    }
+
+    private static String text(Object key) {
+        return (String)
+                (key instanceof EncodedKey it
+                        ? KEYS.decode(Arrays.copyOfRange(it.bytes, it.offset, it.offset + it.length))
+                        : key);
     }
 
     private static Map<String, Object> merged(List<Row> rows, Combiner<Object> merge) {
@@ -55,7 +64,7 @@ class FoldSenderTest {
     private static void assertFoldsAsAMap(List<Row> rows, Class<?> type, Combiner<Object> merge, int maxBytes)
             throws Exception {
         Map<String, Object> expected = merged(rows, merge);
-        for (Shape keys : List.of(TEXT, ENCODED_TEXT)) {
+        for (Shape keys : List.of(TEXT, Shape.packed(KEYS))) {
             for (Fold fold : List.of(
                     new Fold(keys, Shape.of(type), Columnar.ofValues(merge, Shape.of(type))),
                     Fold.ofMutable(keys, Codecs.value(DataType.of(type)), merge))) {
