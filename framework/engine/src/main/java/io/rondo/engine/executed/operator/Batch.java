@@ -89,6 +89,11 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         return new Batch(rows, count, keys, (index, some, n) -> keys.get(keyWidth + index, some, n), origins);
     }
 
+    /** Leaves out the first columns of the values. */
+    Batch withValuesFrom(int first) {
+        return new Batch(rows, count, keys, (index, some, n) -> values.get(first + index, some, n), origins);
+    }
+
     /** Points the cursor at this batch, for a loop over its rows. */
     Cursor enter(Cursor cursor) {
         cursor.origins = origins;

@@ -70,6 +70,9 @@ public final class BatchPipeline implements Closeable {
 
     // The memory of a table, in fold buffers. A sender may have a buffer for sorting too.
     private static final int SENDER_TABLE = 2;
+    /** It holds no key as an object, so its estimate is close. */
+    private static final int PACKED_TABLE = 3;
+
     private static final int RECEIVER_TABLE = 4;
 
     private final StageGraph graph;
@@ -154,7 +157,11 @@ public final class BatchPipeline implements Closeable {
 
     private BatchSink afterFold(Layouts.Fold fold, Operator receive, Operator next) throws Exception {
         Form form = Layouts.formOf(next.step().action());
-        if (form instanceof Form.Finish) {
+        if (fold.columnar().ranking().isPresent()) {
+            int rankWidth = fold.columnar().ranking().get().ranks().width();
+            BatchSink values = output(next);
+            return batch -> values.accept(batch.withValuesFrom(rankWidth));
+        } else if (form instanceof Form.Finish) {
             return new FoldResults(
                     fold.columnar(), layouts.after(next.step()).orElseThrow(), host.cursor(), output(next));
         } else if (form instanceof Form.KeyAsValue) {
@@ -264,7 +271,7 @@ public final class BatchPipeline implements Closeable {
     }
 
     private BatchSink folding(Operator operator, Layouts.Fold fold, Shuffle shuffle, Emitter<Object, Object> out) {
-        long maxBytes = (long) SENDER_TABLE
+        long maxBytes = (long) (fold.keys().isPacked() ? PACKED_TABLE : SENDER_TABLE)
                 * graph.sizes().foldBuffer()
                 / ((stage.sends().size() + 1) / 2);
         FoldSender sender = new FoldSender(fold, maxBytes, host, shuffle, out);

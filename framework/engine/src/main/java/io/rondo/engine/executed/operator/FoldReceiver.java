@@ -5,10 +5,10 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
-import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.planned.stage.Layouts;
 import java.io.IOException;
-import java.util.List;
+import java.util.Arrays;
 
 /**
  * Merges the states that the {@link FoldSender}s have sent. If a bucket's groups do not fit into the table, it is
@@ -16,8 +16,8 @@ import java.util.List;
  */
 final class FoldReceiver extends ChunkReceiver {
     private final Shape keys;
-    private final List<Shape> states;
-    private final FoldTable table;
+
+    private final GroupTable table;
     private final long maxBytes;
     private final BatchSink next;
     private final Chunks chunks;
@@ -32,8 +32,8 @@ final class FoldReceiver extends ChunkReceiver {
     FoldReceiver(Layouts.Fold fold, long maxBytes, BatchHost host, BatchSink next) {
         super(host);
         this.keys = fold.keys();
-        this.table = FoldTable.ofStates(keys, fold.columnar());
-        this.states = table.shapes().subList(1, table.shapes().size());
+        this.table = GroupTable.ofStates(keys, fold.values(), fold.columnar());
+
         this.maxBytes = maxBytes;
         this.next = next;
         this.chunks = new Chunks(table.schema());
@@ -77,10 +77,8 @@ final class FoldReceiver extends ChunkReceiver {
             chunks.decode(chunk, decoded);
             Batch batch = origins.batch(decoded.columns(), decoded.size());
             table.group(batch.keys(keys), batch.rows(), batch.count(), true);
-            for (int part = 0; part < states.size(); part++) {
-                Column[] columns = FoldedRows.states(batch, states, part);
-                table.merge(part, columns, batch.rows(), batch.count(), batch.enter(host.cursor()));
-            }
+            Column[] states = Arrays.copyOfRange(decoded.columns(), keys.width(), decoded.columns().length);
+            table.mergeStates(states, batch.rows(), batch.count(), batch.enter(host.cursor()));
             if (level <= Overflow.MAX_LEVEL && table.size() > 1 && table.bytes() > maxBytes) {
                 overflow = overflow == null ? new Overflow(host, level, chunk) : overflow;
                 spill();
@@ -88,7 +86,7 @@ final class FoldReceiver extends ChunkReceiver {
         }
 
         private void spill() throws IOException {
-            overflow.write(keys, table.schema(), table.columns(), table.size());
+            overflow.write(keys, table.schema(), table.columns(), table.rows());
             table.clear();
         }
 

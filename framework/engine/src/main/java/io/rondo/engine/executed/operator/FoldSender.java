@@ -7,6 +7,8 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.executed.table.GroupTable;
+import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
@@ -27,6 +29,8 @@ import java.util.List;
 final class FoldSender implements BatchSink {
     private static final int CACHED_GROUPS = 1 << 16;
     private static final int SHARED_CACHE_GROUPS = 320_000;
+    /** A table with this many groups is worth a spill of its own. */
+    private static final int LONG_RUN = 1 << 14;
     /** With more rows than this for each group, a table has folded well. */
     private static final int GOOD_FOLDING = 2;
 
@@ -37,12 +41,10 @@ final class FoldSender implements BatchSink {
     private static final int UNSEARCHED_TABLES = 15;
 
     private final Layouts.Fold fold;
-    private final List<Argument> arguments;
+    private final GroupTable table;
+    /** Merges a batch whose groups have been found. */
+    private final BatchSink merge;
 
-    /** For each part, the shape of the column that its function returns; null if it must be called. */
-    private final List<Shape> columns;
-
-    private final FoldTable table;
     private final BatchHost host;
     private final long maxBytes;
     private final Shuffle shuffle;
@@ -66,20 +68,18 @@ final class FoldSender implements BatchSink {
      */
     FoldSender(Layouts.Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
         this.fold = fold;
-        this.arguments = fold.columnar().parts().stream()
-                .map(part -> Argument.of(part.of(), fold.values()))
-                .toList();
-        this.columns = arguments.stream().map(Argument::resultsAsColumn).toList();
-        List<FoldTable.Input> inputs = new ArrayList<>();
-        for (Columnar.Part part : fold.columnar().parts()) {
-            Shape column = columns.get(inputs.size());
-            inputs.add(
-                    column == null
-                            ? new FoldTable.Input(arguments.get(inputs.size()).shape(), part.of(), part.start())
-                            : new FoldTable.Input(column, FoldTable.SAME, part.start()));
-        }
-        this.table = new FoldTable(fold.keys(), fold.columnar(), inputs);
         this.host = host;
+        if (fold.columnar().ranking().isPresent()) {
+            this.table = GroupTable.ofStates(fold.keys(), fold.values(), fold.columnar());
+            this.merge = ranking(fold.columnar().ranking().get());
+        } else {
+            List<Argument> arguments = fold.columnar().parts().stream()
+                    .map(part -> Argument.of(part.of(), fold.values()))
+                    .toList();
+            FoldTable states = new FoldTable(fold.keys(), fold.columnar(), inputs(arguments));
+            this.table = states;
+            this.merge = partByPart(states, arguments);
+        }
         this.maxBytes = maxBytes;
         this.shuffle = shuffle;
         this.out = out;
@@ -90,6 +90,47 @@ final class FoldSender implements BatchSink {
         host.reserve(maxBytes);
     }
 
+    /** A part whose function only returns a component is given that column. */
+    private List<FoldTable.Input> inputs(List<Argument> arguments) {
+        List<FoldTable.Input> inputs = new ArrayList<>();
+        for (Columnar.Part part : fold.columnar().parts()) {
+            Argument argument = arguments.get(inputs.size());
+            Shape column = argument.resultsAsColumn();
+            inputs.add(
+                    column == null
+                            ? new FoldTable.Input(argument.shape(), part.of(), part.start())
+                            : new FoldTable.Input(column, FoldTable.SAME, part.start()));
+        }
+        return inputs;
+    }
+
+    private BatchSink partByPart(FoldTable states, List<Argument> arguments) {
+        List<Shape> columns = arguments.stream().map(Argument::resultsAsColumn).toList();
+        return batch -> {
+            for (int part = 0; part < arguments.size(); part++) {
+                Argument argument = arguments.get(part);
+                Column[] values = columns.get(part) == null
+                        ? batch.values(argument.shape())
+                        : argument.results(batch, host.cursor());
+                states.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
+            }
+        };
+    }
+
+    /** The ranks take the place of the keys, which have found their groups. */
+    private BatchSink ranking(Columnar.Ranking ranking) {
+        return new NarrowSteps(host.cursor())
+                .keyBy(
+                        ranking.rank(),
+                        fold.values(),
+                        ranking.ranks(),
+                        ranked -> table.mergeStates(
+                                Schema.concat(ranked.keys(ranking.ranks()), ranked.values(fold.values())),
+                                ranked.rows(),
+                                ranked.count(),
+                                ranked.enter(host.cursor())));
+    }
+
     @Override
     public void accept(Batch batch) throws Exception {
         int before = table.size();
@@ -98,12 +139,7 @@ final class FoldSender implements BatchSink {
                 batch.rows(),
                 batch.count(),
                 unsearched == 0);
-        for (int part = 0; part < arguments.size(); part++) {
-            Argument argument = arguments.get(part);
-            Column[] values =
-                    columns.get(part) == null ? batch.values(argument.shape()) : argument.results(batch, host.cursor());
-            table.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
-        }
+        merge.accept(batch);
         offered += batch.count();
         rows += batch.count();
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
@@ -112,9 +148,10 @@ final class FoldSender implements BatchSink {
                 && before < SHARED_CACHE_GROUPS
                 && table.size() >= SHARED_CACHE_GROUPS
                 && rows > (long) GOOD_FOLDING * table.size();
-        if (enough || table.bytes() > maxBytes || (large && runs < REPETITION * table.size())) {
+        boolean full = enough || table.bytes() > maxBytes;
+        if (full || (large && runs < REPETITION * table.size())) {
             boolean useless = rows < REPETITION * table.size();
-            boolean isRun = chunks == null && shuffle != null && table.size() >= SHARED_CACHE_GROUPS;
+            boolean isRun = full && chunks == null && shuffle != null && !useless && table.size() >= LONG_RUN;
             unsearched = unsearched > 0 ? unsearched - 1 : useless ? UNSEARCHED_TABLES : 0;
             flush();
             if (isRun) {
@@ -126,11 +163,11 @@ final class FoldSender implements BatchSink {
     }
 
     private void flush() throws Exception {
-        emitted += table.size();
+        emitted += table.rows();
         if (chunks == null) {
             groups.drain(host, partials());
         } else {
-            chunks.emit(table.columns(), table.size());
+            chunks.emit(table.columns(), table.rows());
             table.clear();
         }
         growing = false;

@@ -3,25 +3,25 @@ package io.rondo.engine.executed.operator;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.executed.table.GroupTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The groups of a {@link FoldTable} as batches, whose values are the states of all parts side by side. */
+/** The groups of a {@link GroupTable} as batches, whose values are the states of all parts side by side. */
 final class FoldedRows {
-    private final FoldTable table;
+    private final GroupTable table;
     private final KeyOrigins origins;
 
-    FoldedRows(FoldTable table) {
+    FoldedRows(GroupTable table) {
         this.table = table;
         this.origins = new KeyOrigins(table.shapes().get(0));
     }
 
     /** Passes on all groups, in the order of their arrival. */
     void drain(BatchHost host, BatchSink next) throws Exception {
-        for (int from = 0; from < table.size(); from += Column.BATCH_ROWS) {
+        for (int from = 0; from < table.rows(); from += Column.BATCH_ROWS) {
             host.progress();
-            int count = Math.min(Column.BATCH_ROWS, table.size() - from);
+            int count = Math.min(Column.BATCH_ROWS, table.rows() - from);
             next.accept(origins.batch(table.range(from, count), count));
         }
         table.clear();

@@ -87,6 +87,23 @@ public final class ColumnBuffer {
         }
     }
 
+    /** Copies the first {@code count} of the listed rows to the listed places, which it has already. */
+    void set(Column[] source, int[] rows, int[] places, int count) {
+        for (int index = 0; index < columns.length; index++) {
+            Column from = source[index];
+            Column to = from == null ? columns[index] : column(index, from.numbers != null);
+            for (int i = 0; to != null && i < count; i++) {
+                if (to.numbers == null) {
+                    to.objects[places[i]] = from.objects[rows[i]];
+                } else if (from != null && from.isNull(rows[i])) {
+                    to.setNull(places[i]);
+                } else {
+                    to.setNumber(places[i], from == null ? 0 : from.numbers[rows[i]]);
+                }
+            }
+        }
+    }
+
     /** Replaces its rows by a range of the source's, and returns its columns. */
     Column[] copyOf(Column[] source, int from, int count) {
         clear();

@@ -13,19 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The groups of a fold: their keys, and a state for each of its parts, all in columns. A batch first finds the group
- * of each row, and then each part merges all rows in a loop of its own. For one thread.
+ * Has a state for each group and each part of a fold. Each part merges a batch in a loop of its own.
  */
-public final class FoldTable {
+public final class FoldTable extends GroupTable {
     public static final Function1<Object, Object> SAME = state -> state;
 
-    private final KeyTable keys;
     private final List<Part> parts = new ArrayList<>();
-    private final List<Shape> shapes = new ArrayList<>();
-    private final Schema schema;
-    private final Schema ofStates;
+
     private final ColumnBuffer range;
-    private final int[] groups = new int[Column.BATCH_ROWS];
+
     private int capacity;
 
     /** The groups that {@link #bytes} has counted, and the rows that were added since it counted the first. */
@@ -41,19 +37,8 @@ public final class FoldTable {
     /** The values that a part is given, and how a state is made of one; see {@link Columnar.Part}. */
     public record Input(Shape values, Function1<Object, Object> of, Function1<Object, Object> start) {}
 
-    /** A table that is given the states of other tables. */
-    public static FoldTable ofStates(Shape keyShape, Columnar fold) {
-        return new FoldTable(
-                keyShape,
-                fold,
-                fold.parts().stream()
-                        .map(part -> new Input(part.state(), SAME, SAME))
-                        .toList());
-    }
-
     public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
-        this.keys = ByteKeys.holds(keyShape) ? new ByteKeys(keyShape) : new ColumnKeys(keyShape, Column.BATCH_ROWS);
-        shapes.add(keyShape);
+        super(keyShape, fold.parts().stream().map(Columnar.Part::state).toList());
         for (Columnar.Part part : fold.parts()) {
             Shape shape = part.state();
             Input input = inputs.get(parts.size());
@@ -66,37 +51,22 @@ public final class FoldTable {
                 states[states.length - 1] = Column.ofNumbers(0);
             }
             parts.add(new Part(shape, states, in, getter, setter, loop));
-            shapes.add(shape);
         }
-        this.schema = new Schema(shapes);
-        this.ofStates = new Schema(shapes.subList(1, shapes.size()));
+
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
 
-    /** That of the keys, and that of each part's states. */
-    public List<Shape> shapes() {
-        return shapes;
+    @Override
+    public int rows() {
+        return size();
     }
 
-    public Schema schema() {
-        return schema;
-    }
-
-    public int size() {
-        return keys.size();
-    }
-
-    /** Whether it compares strings by their bytes, so that they need not be {@linkplain TextKeys canonical}. */
-    public boolean comparesBytes() {
-        return keys instanceof ByteKeys;
-    }
-
-    /** All columns of the schema, valid until rows are added. */
+    @Override
     public Column[] columns() {
         return Schema.concat(keys.columns(), states());
     }
 
-    /** The same columns for a range of groups, at most a batch, from row 0 on. Valid until the next call. */
+    @Override
     public Column[] range(int from, int count) {
         return Schema.concat(keys.range(from, count), range.copyOf(states(), from, count));
     }
@@ -109,33 +79,20 @@ public final class FoldTable {
         return all;
     }
 
-    /**
-     * Finds the groups of a batch's rows, for {@link #merge}.
-     *
-     * @param search false to give each row a group of its own, which must then hold until the table is cleared
-     */
-    public void group(Column[] batch, int[] rows, int count, boolean search) {
-        int before = size();
-        if (search) {
-            keys.add(batch, rows, count, groups);
-        } else {
-            keys.addUnsearched(batch, rows, count, groups);
-        }
-        rowsSinceWeighed += count;
-        rowsInAll += count;
-        if (size() > before) {
-            addStates(before);
+    @Override
+    void grouped(int firstNew, int rows) {
+        rowsSinceWeighed += rows;
+        rowsInAll += rows;
+        if (size() > firstNew) {
+            addStates(firstNew);
         }
     }
 
-    /** How often the group changes within the last batch. */
-    public int runs(int count) {
-        int runs = 1;
-        for (int i = 1; i < count; i++) {
-            int difference = groups[i] ^ groups[i - 1];
-            runs += (difference | -difference) >>> 31;
+    @Override
+    public void mergeStates(Column[] states, int[] rows, int count, Cursor cursor) throws Exception {
+        for (int part = 0, first = 0; part < parts.size(); first += parts.get(part++).states.length) {
+            merge(part, Arrays.copyOfRange(states, first, first + parts.get(part).states.length), rows, count, cursor);
         }
-        return runs;
     }
 
     /** Makes the states of new groups null. */
@@ -186,9 +143,10 @@ public final class FoldTable {
     }
 
     /**
-     * Estimates its memory. States may grow, so all are weighed again after twice as many rows as there are groups. Where
+     * States may grow, so all are weighed again after twice as many rows as there are groups. Where
      * that encodes them, the intervals grow too, so that weighing costs no more than folding.
      */
+    @Override
     public long bytes() {
         if (ofStates.varies() && rowsSinceWeighed >= 2L * size() + (ofStates.hasMutable() ? rowsInAll / 4 : 0)) {
             forgetWeight();
@@ -206,7 +164,7 @@ public final class FoldTable {
         rowsSinceWeighed = 0;
     }
 
-    /** Removes all groups, and keeps the arrays. */
+    @Override
     public void clear() {
         for (Part part : parts) {
             part.loop.clear();

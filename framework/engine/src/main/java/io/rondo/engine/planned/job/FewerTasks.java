@@ -30,7 +30,7 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
     List<List<InputSplit>> splits(List<List<InputSplit>> byInput) {
         List<List<InputSplit>> merged = new ArrayList<>(byInput);
         for (Step step : plan.steps()) {
-            if (step.action() instanceof Action.Read read && !layouts.isOrderSeen(step) && readsColumns(step)) {
+            if (step.action() instanceof Action.Read read && !layouts.reachesOutput(step) && readsColumns(step)) {
                 List<InputSplit> splits = byInput.get(read.input());
                 if (splits.stream()
                         .allMatch(split ->
@@ -80,7 +80,7 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
         List<JobSizes.StepSize> steps = new ArrayList<>(sizes.steps());
         for (Step step : plan.steps()) {
             JobSizes.StepSize size = steps.get(step.id());
-            if (reducers.given() == 0 && layouts.isUnsorted(step)) {
+            if (reducers.given() == 0 && layouts.isUnsorted(step) && !layouts.reachesOutput(step)) {
                 steps.set(
                         step.id(),
                         new JobSizes.StepSize(

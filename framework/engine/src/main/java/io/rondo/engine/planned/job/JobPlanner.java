@@ -247,7 +247,7 @@ public final class JobPlanner {
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(plan, byInput, objectSteps, request);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
-            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
+            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps, true), request.reducers());
             ofTasks = fewer.splits(byInput);
             sizes = fewer.partitions(sizes(plan, ofTasks, objectSteps, request));
         }

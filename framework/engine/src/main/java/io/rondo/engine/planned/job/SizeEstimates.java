@@ -78,7 +78,8 @@ public final class SizeEstimates {
                 MERGE_WIDTH,
                 true,
                 true,
-                objectSteps);
+                objectSteps,
+                true);
     }
 
     /** The fold buffer of tasks that run in this process. */

@@ -18,6 +18,8 @@ import java.util.List;
  * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
  *     their stages without that
  * @param objectSteps those that must not work on batches
+ * @param fewerSorts whether tops, mutable states and all that only an output of rows follows take hashed shuffles; older
+ *     clients cut their stages without that
  */
 public record JobSizes(
         List<Integer> splits,
@@ -27,7 +29,8 @@ public record JobSizes(
         int mergeWidth,
         boolean batches,
         boolean keyFilters,
-        List<ObjectStep> objectSteps) {
+        List<ObjectStep> objectSteps,
+        boolean fewerSorts) {
     /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
     private static final int FILTERING_SIDE = 4;
 
@@ -46,7 +49,8 @@ public record JobSizes(
     }
 
     public JobSizes with(List<StepSize> others) {
-        return new JobSizes(splits, others, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters, objectSteps);
+        return new JobSizes(
+                splits, others, broadcastLimit, foldBuffer, mergeWidth, batches, keyFilters, objectSteps, fewerSorts);
     }
 
     /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */

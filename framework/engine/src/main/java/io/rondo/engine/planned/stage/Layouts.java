@@ -6,6 +6,7 @@ import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.aggregate.Accumulator;
+import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -66,37 +68,71 @@ public final class Layouts {
     private final JobPlan plan;
     private final NeededComponents needed;
 
-    /** The steps whose records reach an output or a user's mapper in their order. */
-    private final BitSet seen = new BitSet();
+    private final boolean fewerSorts;
+    /** The steps whose records reach an output or a user's mapper without another shuffle. */
+    private final BitSet reaching;
+    /** Those of them whose order can be seen there. */
+    private final BitSet seen;
 
     private final BitSet takingObjects = new BitSet();
 
     /** The steps that make the results of folds, by the ids of their shuffles. */
     private final Map<Integer, Step> ends = new HashMap<>();
 
-    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
+    /** The shuffles of folds, by the ids of the steps that start them. */
+    private final Map<Integer, Step> shuffles = new HashMap<>();
+
+    /** @param fewerSorts see {@link JobSizes#fewerSorts} */
+    public Layouts(JobPlan plan, List<ObjectStep> objectSteps, boolean fewerSorts) {
+        this.fewerSorts = fewerSorts;
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
                 .filter(Layouts::isEnd)
                 .forEach(end -> ends.put(end.inputs().get(0), end));
         this.needed = NeededComponents.of(plan);
+        plan.steps().stream()
+                .filter(step -> step.action() instanceof Action.Gather)
+                .forEach(gather -> shuffles.put(gather.inputs().get(0), gather));
+        this.reaching = leadingTo(step -> step.action() instanceof Action.Write || runsUsersCode(step));
+        this.seen = !fewerSorts
+                ? reaching
+                : leadingTo(step -> step.action() instanceof Action.Write write
+                        ? !plan.outputs().get(write.output()).takesRowsInAnyOrder()
+                        : runsUsersCode(step)
+                                || (step.action() instanceof Action.Each
+                                        && ObjectStep.isAlone(step.id(), objectSteps)));
+    }
+
+    private static boolean runsUsersCode(Step step) {
+        return step.action() instanceof Action.Each each
+                && (each.code() == Action.Code.USER || each.form() instanceof Form.Pipe);
+    }
+
+    /** The steps from which records get to one that passes the test, with no shuffle between them. */
+    private BitSet leadingTo(Predicate<Step> test) {
+        BitSet found = new BitSet();
         BitSet running = plan.needed();
         for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
-            Action action = plan.steps().get(id).action();
-            boolean shuffles = action instanceof Action.Gather || action instanceof Action.Broadcast;
-            if (action instanceof Action.Write
-                    || (action instanceof Action.Each each && each.code() == Action.Code.USER)
-                    || (action instanceof Action.Each pipe && pipe.form() instanceof Form.Pipe)
-                    || (seen.get(id) && !shuffles)) {
-                plan.steps().get(id).inputs().forEach(seen::set);
+            Step step = plan.steps().get(id);
+            boolean shuffled = step.action() instanceof Action.Gather || step.action() instanceof Action.Broadcast;
+            if (test.test(step) || (found.get(id) && !shuffled)) {
+                step.inputs().forEach(found::set);
             }
         }
+        return found;
     }
 
     /** Whether a step's records reach an output or a user's mapper without another shuffle. */
-    public boolean isOrderSeen(Step step) {
-        return seen.get(step.id());
+    public boolean reachesOutput(Step step) {
+        return reaching.get(step.id());
+    }
+
+    /** A program that sets the number of its reducers may count on Hadoop's order of keys in their files. */
+    boolean isOrderSeen(Step step) {
+        boolean numbered =
+                step.action() instanceof Action.Gather gather && gather.format().partitions() > 0;
+        return (numbered ? reaching : seen).get(step.id());
     }
 
     /** Whether a step is a fold or a join whose shuffles need not sort. */
@@ -138,7 +174,7 @@ public final class Layouts {
      * or of {@code distinct}, or a shuffle with a fold.
      */
     public Optional<Fold> fold(Step step) {
-        return before(step, 0).flatMap(in -> fold(step.action(), in)).filter(fold -> fold.keys.isHashable());
+        return before(step, 0).flatMap(in -> fold(step, in)).filter(fold -> fold.keys.isHashable());
     }
 
     /** The fold of single records of any types into a sorted shuffle. */
@@ -164,13 +200,17 @@ public final class Layouts {
                 .filter(shape -> shape.isImmutable() && !takingObjects.get(step.id()));
     }
 
-    private static Optional<Fold> fold(Action action, Layout in) {
+    private Optional<Fold> fold(Step step, Layout in) {
+        Action action = step.action();
         if (action instanceof Action.Gather gather) {
             return gather.format()
                     .fold()
                     .map(merge -> new Fold(in.keys, in.values, Columnar.ofValues(merge, Shape.of(in.values.type()))));
         } else if (formOf(action) instanceof Form.Start start) {
-            return start.aggregation().columnar().map(columnar -> new Fold(in.keys, in.values, columnar));
+            Aggregation aggregation = start.aggregation();
+            boolean inChunks = fewerSorts && mayHash(shuffles.get(step.id()));
+            return (inChunks ? aggregation.inChunks() : aggregation.columnar())
+                    .map(columnar -> new Fold(in.keys, in.values, columnar));
         } else if (formOf(action) instanceof Form.ValueAsKey) {
             return Optional.of(distinct(in.values));
         } else if (formOf(action) instanceof Form.PairAsKey) {
@@ -212,19 +252,25 @@ public final class Layouts {
 
     /** Whether a shuffle only brings equal keys together to fold them, and no step sees their order. */
     boolean foldsUnsorted(Step step, Action.Gather gather) {
-        return foldFitsChunks(step, gather)
+        return mayHash(step) && foldFitsChunks(step, gather);
+    }
+
+    private boolean mayHash(Step step) {
+        return step.action() instanceof Action.Gather gather
+                && onlyFolds(gather)
                 && step.lookups().isEmpty()
-                && !seen.get(step.id())
+                && !isOrderSeen(step)
                 && after(ends.getOrDefault(step.id(), step)).isPresent();
     }
 
-    /** A mutable state may grow without bounds, and the merge of a sorted shuffle holds only one at a time. */
+    private static boolean onlyFolds(Action.Gather gather) {
+        return gather.reducer().isEmpty() && gather.format().isHashed();
+    }
+
     boolean foldFitsChunks(Step step, Action.Gather gather) {
-        return gather.reducer().isEmpty()
-                && gather.format().isHashed()
+        return onlyFolds(gather)
                 && foldInto(step)
-                        .filter(fold -> fold.columnar.parts().stream()
-                                .allMatch(part -> part.state().type() != Object.class))
+                        .filter(fold -> fewerSorts || !fold.columnar.hasMutableStates())
                         .isPresent();
     }
 
@@ -258,6 +304,6 @@ public final class Layouts {
 
     /** Whether a join needs its sides sorted neither to run nor for a later step. */
     boolean joinsUnsorted(Step step, Action.Join join) {
-        return !seen.get(step.id()) && joinFitsChunks(step, join);
+        return !isOrderSeen(step) && joinFitsChunks(step, join);
     }
 }

@@ -31,7 +31,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
-        this.layouts = new Layouts(plan, sizes.objectSteps());
+        this.layouts = new Layouts(plan, sizes.objectSteps(), sizes.fewerSorts());
         this.results = new PlacedOperator[plan.steps().size()];
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param partials encodes partial results
  * @param finish emits the results of a group's partial result under the group's key
  * @param columnar empty if its states cannot be held in columns
+ * @param inChunks the same for a hashed shuffle, where no partial result is made and states may have another form
  * @param readers the only functions of the user that are given the values; empty if whole values are kept
  */
 public record Aggregation(
@@ -28,15 +29,8 @@ public record Aggregation(
         Codec<Object> partials,
         Mapper<Object, Object, Object, Object> finish,
         Optional<Columnar> columnar,
+        Optional<Columnar> inChunks,
         Optional<List<Function1<Object, Object>>> readers) {
-
-    public Aggregation(
-            Function1<Object, Object> start,
-            Combiner<Object> merge,
-            Codec<Object> partials,
-            Mapper<Object, Object, Object, Object> finish) {
-        this(start, merge, partials, finish, Optional.empty(), Optional.empty());
-    }
 
     /** Finishes an aggregation whose partial result is its result. */
     public static final Mapper<Object, Object, Object, Object> AS_IT_IS = (key, partial, out) -> out.emit(key, partial);
@@ -45,21 +39,30 @@ public record Aggregation(
     public static Aggregation count() {
 
         Function1<Object, Object> one = value -> 1L;
+        Optional<Columnar> columnar = Optional.of(new Columnar(
+                List.of(Statistic.count().part(one)),
+                states -> ((Statistic.Count) states[0]).values(),
+                Optional.empty()));
         return new Aggregation(
                 one,
                 (left, right) -> (Long) left + (Long) right,
                 Codecs.value(DataType.of(Long.class)),
                 AS_IT_IS,
-                Optional.of(new Columnar(
-                        List.of(Statistic.count().part(one)),
-                        states -> ((Statistic.Count) states[0]).values(),
-                        Optional.empty())),
+                columnar,
+                columnar,
                 Optional.of(List.of()));
     }
 
     /** Folds values with the user's function. */
     public static Aggregation fold(Combiner<Object> fold, DataType values) {
-        return new Aggregation(Copies.of(values)::apply, fold, Codecs.value(values), AS_IT_IS);
+        return new Aggregation(
+                Copies.of(values)::apply,
+                fold,
+                Codecs.value(values),
+                AS_IT_IS,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Aggregates whole groups after a shuffle, in the order of their values. */

@@ -5,19 +5,47 @@ import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Shape;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An {@link Aggregation} with one result for each group, taken apart so that its states can be held in columns.
+ * An {@link Aggregation}, taken apart so that its states can be held in columns.
  *
  * @param partial makes the aggregation's partial result of the parts' states, and does not keep the array
  * @param result makes a group's result of its key and the parts' results, and does not keep the array; empty if it is
  *     the result of the only part
+ * @param ranking of a top, which keeps whole values and has no parts
  */
 public record Columnar(
-        List<Part> parts, Function1<Object[], Object> partial, Optional<Function2<Object, Object[], Object>> result) {
+        List<Part> parts,
+        Function1<Object[], Object> partial,
+        Optional<Function2<Object, Object[], Object>> result,
+        Optional<Ranking> ranking) {
+    public Columnar(
+            List<Part> parts,
+            Function1<Object[], Object> partial,
+            Optional<Function2<Object, Object[], Object>> result) {
+        this(parts, partial, result, Optional.empty());
+    }
+
+    /**
+     * Keeps the values of each group that have the largest ranks.
+     *
+     * @param order of the ranks, ascending and with null first
+     * @param ties of two values with equal ranks, it puts the one to keep first
+     */
+    public record Ranking(
+            int count,
+            Function1<Object, Object> rank,
+            Shape ranks,
+            Comparator<Object> order,
+            Comparator<Object> ties) {}
+
+    public boolean hasMutableStates() {
+        return parts.stream().anyMatch(part -> part.state.type() == Object.class);
+    }
 
     /** Merges whole values, which lie in columns of the given shape. */
     public static Columnar ofValues(Combiner<Object> merge, Shape states) {

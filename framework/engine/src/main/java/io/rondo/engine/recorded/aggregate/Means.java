@@ -17,7 +17,7 @@ final class Means {
     private Means() {}
 
     /** The count and the sum of some numbers. */
-    private interface Total {
+    interface Total {
         long count();
 
         /** @throws ArithmeticException if it is not finite */
@@ -190,7 +190,7 @@ final class Means {
                 Double.class);
     }
 
-    private static BigDecimal rounded(Total total, int scale) {
+    static BigDecimal rounded(Total total, int scale) {
         return total.sum().divide(BigDecimal.valueOf(total.count()), scale, RoundingMode.HALF_UP);
     }
 

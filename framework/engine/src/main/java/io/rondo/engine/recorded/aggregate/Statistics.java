@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Computes several aggregates in one pass. */
@@ -20,7 +21,11 @@ public final class Statistics {
     private final Optional<Function2<Object, Object[], Object>> result;
 
     private record Column(
-            Aggregate.Kind kind, Function1<Object, Object> of, Statistic statistic, Delimited<Object> codec) {
+            Aggregate.Kind kind,
+            Function1<Object, Object> of,
+            Statistic statistic,
+            Statistic inChunks,
+            Delimited<Object> codec) {
         @SuppressWarnings("unchecked")
         static Column from(Aggregate<?, ?> aggregate) {
             Statistic statistic = Statistic.of(aggregate);
@@ -28,6 +33,7 @@ public final class Statistics {
                     aggregate.kind(),
                     (Function1<Object, Object>) aggregate.of(),
                     statistic,
+                    DecimalTotal.of(aggregate).orElse(statistic),
                     new Delimited<>(statistic.states()));
         }
     }
@@ -102,7 +108,8 @@ public final class Statistics {
                 this::merge,
                 new ValueCodec<>(name, this::write, this::read),
                 (key, row, out) -> out.emit(key, finish(key, ((Row) row).states)),
-                columnar(),
+                columnar(Column::statistic),
+                columnar(Column::inChunks),
                 Optional.of(Arrays.stream(columns).map(Column::of).toList()));
     }
 
@@ -111,9 +118,9 @@ public final class Statistics {
         return finish(null, new Object[columns.length]);
     }
 
-    private Optional<Columnar> columnar() {
+    private Optional<Columnar> columnar(Function<Column, Statistic> form) {
         List<Columnar.Part> parts = Arrays.stream(columns)
-                .map(column -> column.statistic.part(column.of))
+                .map(column -> form.apply(column).part(column.of))
                 .toList();
         return Optional.of(new Columnar(parts, states -> new Row(states.clone()), result));
     }

@@ -12,12 +12,14 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,9 @@ import java.util.function.UnaryOperator;
  * head is the last of those kept: a value that cannot enter costs one comparison with it. For one thread.
  */
 public final class Top {
+    /** A table has a place for each value that a group may keep, and finds the place of a new one by a walk. */
+    private static final int MAX_IN_COLUMNS = 64;
+
     private final int count;
     private final Comparator<Object> rankOrder;
     private final Comparator<Ranked> order;
@@ -91,11 +96,17 @@ public final class Top {
             Codec<Object> codec,
             UnaryOperator<Object> copy) {
         Top top = new Top("top", count, rankType, true, codec);
+        Columnar.Ranking ranking = new Columnar.Ranking(
+                count, rank, Shape.of(rankType.type()), top.rankOrder.reversed(), Orders.byBytes(codec));
+        Columnar inColumns = new Columnar(List.of(), none -> null, Optional.empty(), Optional.of(ranking));
         return new Aggregation(
                 value -> new Ranked(top.copyRank.apply(rank.apply(value)), copy.apply(value)),
                 top::merge,
                 top.partials(),
-                top::finish);
+                top::finish,
+                Optional.empty(),
+                count > MAX_IN_COLUMNS || Copies.needed(rankType) ? Optional.empty() : Optional.of(inColumns),
+                Optional.empty());
     }
 
     /**

@@ -25,6 +25,11 @@ public record OutputPlan<K, V>(
                 "the plan has no output named " + name + ": add plan.output(\"" + name + "\", …) to define");
     }
 
+    public boolean takesRowsInAnyOrder() {
+        return (destination instanceof Output<K, V> files ? files.format() : destination)
+                instanceof TakesRowsInAnyOrder;
+    }
+
     /** Empty if it goes to a sink. */
     public Optional<Output<K, V>> files() {
         return destination instanceof Output<K, V> files ? Optional.of(files) : Optional.empty();

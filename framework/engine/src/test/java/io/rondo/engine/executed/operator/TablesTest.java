@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.executed.table.Chunks;
@@ -16,19 +19,23 @@ import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Top;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +149,56 @@ class TablesTest {
         assertEquals(70_000, sums.stream().filter(row -> row.value.equals(2L)).count());
     }
 
+    @Test
+    void aTopKeepsTheBestOfEachGroupTogetherAndInTheirOrder() throws Exception {
+        List<Keys> ranks = List.of(
+                new Keys(Long.class, n -> n % 11 == 0 ? null : n % 7 - 3L),
+                new Keys(Double.class, n -> new double[] {Double.NaN, -0.0, 0.0, -1.5, 2}[n % 5]),
+                new Keys(Compound.class, n -> n % 13 == 0 ? null : new Compound("t" + n % 3, n % 4)));
+        for (Keys keys : KEYS) {
+            for (Keys rank : ranks) {
+                int count = 1 + random.nextInt(5);
+                List<Row> rows = rows(keys, 5000, 300, 0.1);
+                DataType type = DataType.of(rank.type);
+                Function1<Object, Object> of = value -> rank.of.apply((int) (long) (Long) value);
+                Codec<Object> codec = Codecs.value(DataType.of(Long.class));
+                Comparator<Object> order = Comparator.comparing(
+                                (Object value) -> rank.of.apply((int) (long) (Long) value),
+                                Orders.comparator(type, "top").reversed())
+                        .thenComparing(Orders.byBytes(codec));
+                Map<Object, List<Object>> expected = byKey(rows);
+                expected.replaceAll(
+                        (key, all) -> all.stream().sorted(order).limit(count).toList());
+                Layout layout = keys.withValues(Long.class);
+                Layouts.Fold fold = new Layouts.Fold(
+                        layout.keys(),
+                        layout.values(),
+                        Top.of(count, of, type, codec, value -> value)
+                                .inChunks()
+                                .orElseThrow());
+
+                for (long maxBytes : new long[] {ROOMY, 4000}) {
+                    List<Row> kept =
+                            folded(fold, rows, maxBytes, Shape.of(rank.type).width());
+                    assertEquals(expected, byKey(kept), "seed " + SEED);
+                    assertEquals(
+                            expected.size(),
+                            1
+                                    + IntStream.range(1, kept.size())
+                                            .filter(i -> !Objects.equals(kept.get(i).key, kept.get(i - 1).key))
+                                            .count());
+                }
+            }
+        }
+    }
+
+    private static Map<Object, List<Object>> byKey(List<Row> rows) {
+        Map<Object, List<Object>> groups = new HashMap<>();
+        rows.forEach(
+                row -> groups.computeIfAbsent(row.key, key -> new ArrayList<>()).add(row.value));
+        return groups;
+    }
+
     private List<Row> folded(Keys keys, List<Row> rows, long maxBytes) throws Exception {
         DataType type = DataType.of(Long.class);
         Columnar.Part sum =
@@ -149,12 +206,19 @@ class TablesTest {
         Layout layout = keys.withValues(Long.class);
         Layouts.Fold fold = new Layouts.Fold(
                 layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
+        return folded(fold, rows, maxBytes, 0);
+    }
+
+    /** @param rankWidth the columns that come before the values */
+    private List<Row> folded(Layouts.Fold fold, List<Row> rows, long maxBytes, int rankWidth) throws Exception {
+        Layout layout = new Layout(fold.keys(), fold.values());
         Sent sent = new Sent();
         FoldSender sender = new FoldSender(fold, maxBytes, host, SHUFFLE, sent);
         feed(rows, layout, sender);
         sender.finish();
         List<Row> results = new ArrayList<>();
-        sent.giveTo(new FoldReceiver(fold, maxBytes, host, into(results, layout)));
+        BatchSink values = into(results, layout);
+        sent.giveTo(new FoldReceiver(fold, maxBytes, host, batch -> values.accept(batch.withValuesFrom(rankWidth))));
         return results;
     }
 

@@ -52,7 +52,7 @@ class FewerTasksTest {
         List<FileSlice> slices = LongStream.range(0, splits)
                 .mapToObj(start -> new FileSlice("file:/in", "", start, 1, splits, List.of()))
                 .toList();
-        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of()), new ReducerCount(0, 2))
+        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of(), true), new ReducerCount(0, 2))
                 .splits(List.of(slices.stream()
                         .map(slice -> new InputSplit(0, List.of(slice)))
                         .toList()))
@@ -108,7 +108,7 @@ class FewerTasksTest {
         JobSizes sizes =
                 SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
         List<Stage> stages = StageGraph.of(
-                        plan, new FewerTasks(plan, new Layouts(plan, List.of()), reducers).partitions(sizes))
+                        plan, new FewerTasks(plan, new Layouts(plan, List.of(), true), reducers).partitions(sizes))
                 .stages();
         return stages.get(stages.size() - 1).tasks();
     }

@@ -47,7 +47,8 @@ class StageGraphTest {
                         16,
                         false,
                         false,
-                        List.of()));
+                        List.of(),
+                        true));
     }
 
     /** Each stage with those that it reads and those that it awaits. */

@@ -8,6 +8,7 @@ import io.rondo.api.io.RecordWriter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.ColumnCheck;
+import io.rondo.engine.recorded.graph.TakesRowsInAnyOrder;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.compress.Compressions;
@@ -23,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Writes values that are records, and drops the keys. */
-public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck {
+public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck, TakesRowsInAnyOrder {
     private final RowEncoding encoding;
     /** Null if the program does not show the class. The first record of each file then does. */
     private final RowType<?> declared;

@@ -45,7 +45,8 @@ class StageDescriberTest {
                 16,
                 false,
                 false,
-                List.of());
+                List.of(),
+                true);
         return new StageNumbers(StageGraph.of(plan, sizes)).specs();
     }
 
