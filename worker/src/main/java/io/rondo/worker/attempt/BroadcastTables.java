@@ -1,7 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.engine.executed.operator.BatchHost;
-import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.executed.table.ParallelWork;
 import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ final class BroadcastTables {
     }
 
     /** One attempt at a time is inside, to take the table or to load it. */
-    private static final class Slot implements Crew {
+    private static final class Slot implements ParallelWork {
         private volatile SoftReference<Object> table = new SoftReference<>(null);
         private boolean occupied;
         private Ranges ranges = Ranges.NONE;
@@ -86,13 +86,13 @@ final class BroadcastTables {
         private final int count;
         private final int step;
         private final int pieces;
-        private final Crew.Work work;
+        private final ParallelWork.Work work;
         private final AtomicInteger taken = new AtomicInteger();
         private final AtomicInteger finished = new AtomicInteger();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private volatile Throwable failure;
 
-        Ranges(int count, int step, Crew.Work work) {
+        Ranges(int count, int step, ParallelWork.Work work) {
             this.count = count;
             this.step = step;
             this.pieces = count == 0 ? 0 : (count - 1) / step + 1;

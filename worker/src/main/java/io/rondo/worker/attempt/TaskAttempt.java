@@ -369,7 +369,7 @@ final class TaskAttempt implements TaskHost {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        return code.tables().get(shuffle.id(), LookupTable.class, crew -> load(shuffle), attempt::checkCancelled);
+        return code.tables().get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
     }
 
     private LookupTable load(Shuffle shuffle) throws Exception {

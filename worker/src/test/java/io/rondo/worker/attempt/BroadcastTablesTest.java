@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.engine.executed.operator.BatchHost;
-import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.executed.table.ParallelWork;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
@@ -27,8 +27,8 @@ class BroadcastTablesTest {
     }
 
     /** Two ranges, neither of which ends before the other has begun. */
-    private void needsTwoThreads(Crew crew, Crew.Work work) {
-        crew.forRanges(15, 10, (from, to) -> {
+    private void needsTwoThreads(ParallelWork threads, ParallelWork.Work work) {
+        threads.forRanges(15, 10, (from, to) -> {
             bothAtWork.arriveAndAwaitAdvance();
             work.run(from, to);
         });
@@ -36,10 +36,10 @@ class BroadcastTablesTest {
 
     @Test
     void anAttemptThatWaitsForATableHelpsToBuildIt() throws Exception {
-        BatchHost.Load<Object> load = crew -> {
+        BatchHost.Load<Object> load = threads -> {
             loads.incrementAndGet();
             Set<String> ranges = ConcurrentHashMap.newKeySet();
-            needsTwoThreads(crew, (from, to) -> ranges.add(from + "-" + to));
+            needsTwoThreads(threads, (from, to) -> ranges.add(from + "-" + to));
             return ranges;
         };
 
@@ -54,10 +54,10 @@ class BroadcastTablesTest {
     @Test
     void aFailureInAHelpersRangeFailsTheLoadingAttemptAndTheHelperLoadsAfresh() throws Exception {
         Thread loading = Thread.currentThread();
-        FutureTask<Object> other = new FutureTask<>(() -> tables.get(0, Object.class, crew -> "table", () -> {}));
-        BatchHost.Load<Object> load = crew -> {
+        FutureTask<Object> other = new FutureTask<>(() -> tables.get(0, Object.class, threads -> "table", () -> {}));
+        BatchHost.Load<Object> load = threads -> {
             new Thread(other).start();
-            needsTwoThreads(crew, (from, to) -> {
+            needsTwoThreads(threads, (from, to) -> {
                 if (!Thread.currentThread().equals(loading)) {
                     throw new IllegalStateException("damaged");
                 }

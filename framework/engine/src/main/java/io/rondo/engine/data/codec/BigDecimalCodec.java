@@ -16,7 +16,7 @@ record BigDecimalCodec(boolean byValue) implements Codec<BigDecimal> {
     static final BigDecimalCodec BY_VALUE = new BigDecimalCodec(true);
 
     private static final byte END = 0;
-    /** So many digits always fit a long, whose text is made much faster than that of a BigInteger. */
+    /** This many digits always fit a long, whose text is made much faster than that of a BigInteger. */
     private static final int LONG_DIGITS = 18;
 
     @Override

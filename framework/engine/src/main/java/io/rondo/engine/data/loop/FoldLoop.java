@@ -46,7 +46,7 @@ public abstract class FoldLoop {
         return loop;
     }
 
-    /** Says that so many groups have been added, whose states are null. */
+    /** Says that this many groups have been added, whose states are null. */
     public final void added(int count) {
         started = waiting == 0 ? size : started;
         size += count;

@@ -2,7 +2,7 @@ package io.rondo.engine.data.loop;
 
 import io.rondo.api.Function2;
 
-/** Stores a function's result for pairs of rows: a key and its value, or the partners of a join. */
+/** Stores a function's result for pairs of rows: a key and its value, or two rows that match in a join. */
 public abstract class PairLoop {
     Function2<Object, Object, Object> function;
     RowGetter first;

@@ -20,7 +20,7 @@ public final class KeySample {
 
     /**
      * @param size the most keys that are kept
-     * @param maxKeyBytes longer keys are cut, so keys that share so many bytes fall into one range
+     * @param maxKeyBytes longer keys are cut, so keys that share this many bytes fall into one range
      */
     public KeySample(int size, int maxKeyBytes, long seed) {
         this.size = size;

@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
  * </pre>
  */
 public final class LookupTable {
-    /** An address is a page's number and an offset of so many bits. */
+    /** An address is a page's number and an offset of this many bits. */
     private static final int PAGE_BITS = 18;
 
     private static final int PAGE = 1 << PAGE_BITS;
@@ -34,7 +34,7 @@ public final class LookupTable {
     /** While a table is built, a record has at least this many bytes outside the pages: in the list and the slots. */
     private static final long INDEX_BYTES = 18;
 
-    /** So many slots are prefetched together when the table is built. */
+    /** This many slots are prefetched together when the table is built. */
     private static final int BATCH = 64;
 
     private final byte[][] pages;

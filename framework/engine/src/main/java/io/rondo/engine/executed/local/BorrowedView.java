@@ -2,6 +2,7 @@ package io.rondo.engine.executed.local;
 
 import io.rondo.api.codec.ByteView;
 import java.util.Arrays;
+import java.util.Iterator;
 
 /**
  * A key or value that user code may use for a limited time. A {@link ByteView} is replaced by a view of a copy, which
@@ -27,6 +28,39 @@ public final class BorrowedView<T> {
 
     public T value() {
         return value;
+    }
+
+    /** The values of a group, each of which is valid until the next is asked for. */
+    static final class Values<V> implements Iterable<V> {
+        private final Iterable<V> all;
+        private BorrowedView<V> last = of(null);
+
+        Values(Iterable<V> all) {
+            this.all = all;
+        }
+
+        @Override
+        public Iterator<V> iterator() {
+            Iterator<V> values = all.iterator();
+            return new Iterator<>() {
+                @Override
+                public boolean hasNext() {
+                    end();
+                    return values.hasNext();
+                }
+
+                @Override
+                public V next() {
+                    end();
+                    last = of(values.next());
+                    return last.value();
+                }
+            };
+        }
+
+        void end() {
+            last.end();
+        }
     }
 
     /** Ends the time of use: the bytes of a view become {@code ###}. */

@@ -1,9 +1,8 @@
 package io.rondo.engine.executed.local;
 
-import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.BatchHost;
-import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.planned.stage.Shuffle;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -13,16 +12,12 @@ record LocalBatches(Cursor cursor, Path scratch, Function<Shuffle, LocalShuffle<
         implements BatchHost {
     @Override
     public void readAll(Shuffle shuffle, Visitor visitor) throws Exception {
-        for (int part = 0; part < shuffle.partitions(); part++) {
-            for (EncodedRecord record : shuffles.apply(shuffle).records(part)) {
-                visitor.accept(new ByteView(record.key()), new ByteView(record.value()));
-            }
-        }
+        shuffles.apply(shuffle).readAll(visitor);
     }
 
     @Override
     public <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
-        return load.call(Crew.ALONE);
+        return load.call(ParallelWork.ALONE);
     }
 
     @Override

@@ -164,11 +164,8 @@ final class LocalRun {
         }
 
         private void receive(Shuffle shuffle, Pipeline pipeline) throws Exception {
-            Groups<Object, Object> groups = new SortedGroups<>(
-                    shuffle.receiving(), records(shuffle).records(task).iterator());
-            while (groups.nextGroup()) {
-                pipeline.reduce(groups.key(), groups.values());
-            }
+            records(shuffle)
+                    .reduce(task, shuffle.receiving(), (key, values, none) -> pipeline.reduce(key, values), null);
         }
 
         private Emitter<Object, Object> strict(Emitter<Object, Object> out) {
@@ -210,19 +207,15 @@ final class LocalRun {
         }
 
         @Override
-        public Groups<ByteView, ByteView> partition(Shuffle shuffle) {
-            return new SortedGroups<>(
-                    shuffle.encoded(), records(shuffle).records(task).iterator());
+        public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws IOException {
+            return records(shuffle).groups(task, shuffle.encoded());
         }
 
         @Override
-        public LookupTable table(Shuffle shuffle) {
+        public LookupTable table(Shuffle shuffle) throws Exception {
             LookupTable.Builder table = new LookupTable.Builder();
-            for (int part = 0; part < shuffle.partitions(); part++) {
-                for (EncodedRecord record : records(shuffle).records(part)) {
-                    table.add(record.key(), record.key().length, record.value(), 0, record.value().length);
-                }
-            }
+            records(shuffle)
+                    .readAll((key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
             return table.build();
         }
 

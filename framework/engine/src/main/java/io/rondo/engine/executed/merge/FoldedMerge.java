@@ -42,7 +42,7 @@ final class FoldedMerge<K, V> {
         return next(Long.MAX_VALUE);
     }
 
-    /** The same, but an accumulator that outgrows so many bytes is left as it is, and its key comes again. */
+    /** The same, but an accumulator that outgrows this many bytes is left as it is, and its key comes again. */
     boolean next(long maxMemory) throws IOException {
         if (!started) {
             started = true;

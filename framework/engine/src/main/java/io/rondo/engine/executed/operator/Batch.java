@@ -84,7 +84,7 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         return withKeys(both);
     }
 
-    /** The reverse, for keys whose first so many columns stay keys. */
+    /** The reverse, for keys whose first columns stay keys. */
     Batch withKeysAsPairs(int keyWidth) {
         return new Batch(rows, count, keys, (index, some, n) -> keys.get(keyWidth + index, some, n), origins);
     }

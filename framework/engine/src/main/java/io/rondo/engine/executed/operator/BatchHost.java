@@ -2,7 +2,7 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.loop.Cursor;
-import io.rondo.engine.executed.table.Crew;
+import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.planned.stage.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ public interface BatchHost {
 
     /** Makes a table that attempts share. */
     interface Load<T> {
-        T call(Crew crew) throws Exception;
+        T call(ParallelWork work) throws Exception;
     }
 
     /** The attempt's one cursor. */

@@ -311,7 +311,7 @@ public final class BatchPipeline implements Closeable {
             return Optional.empty();
         }
         singles.count(CounterNames.KEY_FILTERS);
-        return Optional.of(host.shared(send.id(), KeyFilter.class, crew -> {
+        return Optional.of(host.shared(send.id(), KeyFilter.class, threads -> {
             KeyFilter.Builder keys = new KeyFilter.Builder(
                     modes.sideOf(send.step(), filter.side()).keys());
             host.readAll(filter.side(), (bucket, chunk) -> keys.add(chunk));
@@ -321,8 +321,8 @@ public final class BatchPipeline implements Closeable {
 
     private BatchSink broadcastJoin(Operator operator, Operation.HashJoin join) throws Exception {
         Layouts.Join layout = modes.broadcastJoin(operator.step());
-        JoinTable table =
-                host.shared(operator.id(), JoinTable.class, crew -> BuildSide.load(layout.right(), join, host, crew));
+        JoinTable table = host.shared(
+                operator.id(), JoinTable.class, threads -> BuildSide.load(layout.right(), join, host, threads));
         tables.add(table);
         if (layout.result().isEmpty()) {
             return new ObjectProbe(join.join(), layout, table, host, singles.output(operator));

@@ -5,8 +5,8 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
-import io.rondo.engine.executed.table.Crew;
 import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Layouts.Layout;
@@ -95,7 +95,8 @@ final class BucketJoin extends ChunkReceiver {
     }
 
     private JoinTable tableOfRight() {
-        return new JoinTable(right.layout.keys(), right.layout.values(), right.rows, type.filters(), Crew.ALONE);
+        return new JoinTable(
+                right.layout.keys(), right.layout.values(), right.rows, type.filters(), ParallelWork.ALONE);
     }
 
     /** The rows of one side that are in memory. */
@@ -220,8 +221,8 @@ final class BucketJoin extends ChunkReceiver {
         private final Overflow leftFiles;
         private final int number;
 
-        /** The left rows that have had a partner, by their place in the file. */
-        private final BitSet partnered = new BitSet();
+        /** The left rows that have had a match, by their place in the file. */
+        private final BitSet matched = new BitSet();
 
         private final int[] chosen = new int[Column.BATCH_ROWS];
         private int first;
@@ -240,7 +241,7 @@ final class BucketJoin extends ChunkReceiver {
             joinPiece();
             if (type.keepsLeft()) {
                 probe.use(tableOfRight(), type);
-                forEachLeft(this::joinUnpartnered);
+                forEachLeft(this::joinUnmatched);
             }
         }
 
@@ -248,23 +249,23 @@ final class BucketJoin extends ChunkReceiver {
             probe.use(tableOfRight(), type.filters() ? JoinType.SEMI : JoinType.INNER);
             forEachLeft(batch -> {
                 if (type == JoinType.SEMI) {
-                    joinUnpartnered(batch);
+                    joinUnmatched(batch);
                 } else if (type != JoinType.ANTI) {
                     probe.accept(batch);
                 }
                 Batch found = probe.matching(batch);
                 for (int i = 0; i < found.count(); i++) {
-                    partnered.set(first + found.rows()[i]);
+                    matched.set(first + found.rows()[i]);
                 }
             });
             right.clear();
         }
 
-        private void joinUnpartnered(Batch batch) throws Exception {
+        private void joinUnmatched(Batch batch) throws Exception {
             int count = 0;
             for (int row = 0; row < batch.count(); row++) {
                 chosen[count] = row;
-                count += partnered.get(first + row) ? 0 : 1;
+                count += matched.get(first + row) ? 0 : 1;
             }
             if (count > 0) {
                 probe.accept(batch.withRows(chosen, count));

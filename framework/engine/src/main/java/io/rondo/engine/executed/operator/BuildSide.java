@@ -5,8 +5,8 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
-import io.rondo.engine.executed.table.Crew;
 import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.planned.stage.Operation;
@@ -23,16 +23,17 @@ final class BuildSide {
 
     private BuildSide() {}
 
-    static JoinTable load(Layout layout, Operation.HashJoin join, BatchHost host, Crew crew) throws Exception {
+    static JoinTable load(Layout layout, Operation.HashJoin join, BatchHost host, ParallelWork work) throws Exception {
         ColumnBuffer rows = join.right().inChunks()
-                ? ofChunks(layout, join.right(), host, crew)
+                ? ofChunks(layout, join.right(), host, work)
                 : ofRecords(layout, join.right(), host);
         return new JoinTable(
-                layout.keys(), layout.values(), rows, join.join().type().filters(), crew);
+                layout.keys(), layout.values(), rows, join.join().type().filters(), work);
     }
 
     /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
-    private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, Crew crew) throws Exception {
+    private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, ParallelWork work)
+            throws Exception {
         List<ByteView> all = new ArrayList<>();
         host.readAll(shuffle, (bucket, chunk) -> all.add(new ByteView(chunk.copy())));
         int[] starts = new int[all.size() + 1];
@@ -40,7 +41,7 @@ final class BuildSide {
             starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
         }
         ColumnBuffer rows = ColumnBuffer.ofSize(schemaOf(layout).width(), starts[all.size()]);
-        crew.forRanges(all.size(), CHUNKS_PER_RANGE, (from, to) -> {
+        work.forRanges(all.size(), CHUNKS_PER_RANGE, (from, to) -> {
             Chunks chunks = new Chunks(schemaOf(layout));
             for (int i = from; i < to; i++) {
                 chunks.decode(all.set(i, null), rows, starts[i]);

@@ -24,7 +24,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     private final ByteOutput packed;
 
     private final BatchSink next;
-    private final Pace pace;
+    private final BatchSizer sizer;
     private final TaskThread thread = new TaskThread();
     private final Object[] places = new Object[Column.BATCH_ROWS];
     private final long[] offsets = new long[Column.BATCH_ROWS];
@@ -38,7 +38,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         this.values = Results.of(layout.values());
         this.packed = layout.keys().isPacked() ? keys.columns()[0].packed : null;
         this.next = next;
-        this.pace = new Pace(layout.keys(), layout.values());
+        this.sizer = new BatchSizer(layout.keys(), layout.values());
     }
 
     Emitter<Object, Object> emitter() {
@@ -58,7 +58,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     public void filled() {
         places[count] = cursor.place();
         offsets[count] = cursor.offset();
-        if (++count >= pace.rows() || (packed != null && packed.position > PACKED_BYTES)) {
+        if (++count >= sizer.rows() || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
     }
@@ -77,7 +77,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         try {
             host.progress();
             if (count > 0) {
-                pace.saw(Schema.concat(keys.columns(), values.columns()), Batch.ALL_ROWS, count);
+                sizer.saw(Schema.concat(keys.columns(), values.columns()), Batch.ALL_ROWS, count);
                 next.accept(new Batch(
                         Batch.ALL_ROWS,
                         count,

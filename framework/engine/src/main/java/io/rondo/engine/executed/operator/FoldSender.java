@@ -37,7 +37,7 @@ final class FoldSender implements BatchSink {
     /** With fewer rows or runs than this for each group, keys do not come back. */
     private static final double REPETITION = 1.1;
 
-    /** So many tables are filled without a search before the next one tries again. */
+    /** This many tables are filled without a search before the next one tries again. */
     private static final int UNSEARCHED_TABLES = 15;
 
     private final Layouts.Fold fold;

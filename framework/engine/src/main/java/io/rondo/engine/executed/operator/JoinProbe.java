@@ -17,7 +17,7 @@ import io.rondo.engine.recorded.graph.JoinType;
  * records built, only for rows that are kept. Results come in the order of their left rows.
  */
 final class JoinProbe implements BatchSink {
-    private static final int NO_PARTNER = -1;
+    private static final int NO_MATCH = -1;
 
     private final Action.Join join;
     private final Layouts.Join layout;
@@ -25,7 +25,7 @@ final class JoinProbe implements BatchSink {
     private final RowGetter left;
     private final RowGetter right;
     private final Results results;
-    private final PairLoop withPartner;
+    private final PairLoop withMatch;
     private final PairLoop alone;
     private final BatchSink probe;
     private final long[] hashes = new long[Column.BATCH_ROWS];
@@ -36,7 +36,7 @@ final class JoinProbe implements BatchSink {
     private final int[] buildRows = new int[Column.BATCH_ROWS];
     private final int[] unmatched = new int[Column.BATCH_ROWS];
     private final Pairs pairs;
-    private final Pace pace;
+    private final BatchSizer sizer;
     private JoinTable table;
     private JoinType type;
 
@@ -44,12 +44,12 @@ final class JoinProbe implements BatchSink {
         this.join = join;
         this.layout = layout;
         this.host = host;
-        this.pace = new Pace(layout.result().orElseThrow().values());
+        this.sizer = new BatchSizer(layout.result().orElseThrow().values());
         if (join.type().filters()) {
             left = null;
             right = null;
             results = null;
-            withPartner = null;
+            withMatch = null;
             alone = null;
             pairs = null;
             probe = batch -> filter(batch, next);
@@ -58,23 +58,23 @@ final class JoinProbe implements BatchSink {
         left = layout.left().values().getter();
         right = layout.right().values().getter();
         results = Results.of(layout.result().orElseThrow().values());
-        withPartner = loop(right);
+        withMatch = loop(right);
         alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter()) : null;
         pairs = new Pairs();
-        probe = pace.around(results.columns(), next, paced -> batch -> join(batch, paced));
+        probe = sizer.around(results.columns(), next, sized -> batch -> join(batch, sized));
     }
 
-    private PairLoop loop(RowGetter partners) {
+    private PairLoop loop(RowGetter matches) {
         return join.exchanged()
-                ? PairLoop.of(join.result(), partners, left, results.setter())
-                : PairLoop.of(join.result(), left, partners, results.setter());
+                ? PairLoop.of(join.result(), matches, left, results.setter())
+                : PairLoop.of(join.result(), left, matches, results.setter());
     }
 
     /**
      * Sets the table for the next batches.
      *
      * @param how the join's own type; or, if the table is only a piece of the right side, one that keeps only the rows
-     *     with a partner
+     *     with a match
      */
     void use(JoinTable next, JoinType how) {
         table = next;
@@ -89,7 +89,7 @@ final class JoinProbe implements BatchSink {
         probe.accept(batch);
     }
 
-    /** The rows of a batch that have a partner. */
+    /** The rows of a batch that have a match. */
     Batch matching(Batch batch) throws Exception {
         Column[] keys = batch.tableKeys(layout.left().keys());
         return batch.withRows(matched, table.find(keys, batch.rows(), batch.count(), matched, matchedKeys, hashes));
@@ -128,7 +128,7 @@ final class JoinProbe implements BatchSink {
         for (int i = 0; i < found.count(); i++) {
             buildRows[i] = table.row(matchedKeys[i]);
         }
-        call(withPartner, matched, buildRows, matched, found.count(), kept);
+        call(withMatch, matched, buildRows, matched, found.count(), kept);
         if (kept.count() > found.count()) {
             call(alone, unmatched, unmatched, unmatched, others(kept, found).count(), kept);
         }
@@ -153,7 +153,7 @@ final class JoinProbe implements BatchSink {
         }
     }
 
-    /** If a row may have several partners, the results get rows of their own, and may fill several batches. */
+    /** If a row may have several matches, the results get rows of their own, and may fill several batches. */
     private final class Pairs implements Cursor.Origins {
         private final int[] leftRows = new int[Column.BATCH_ROWS];
         private final int[] rightRows = new int[Column.BATCH_ROWS];
@@ -176,7 +176,7 @@ final class JoinProbe implements BatchSink {
                         add(row, table.row(place), next);
                     }
                 } else {
-                    add(row, NO_PARTNER, next);
+                    add(row, NO_MATCH, next);
                 }
             }
             if (count > 0) {
@@ -187,7 +187,7 @@ final class JoinProbe implements BatchSink {
         private void add(int leftRow, int rightRow, BatchSink next) throws Exception {
             leftRows[count] = leftRow;
             rightRows[count] = rightRow;
-            if (++count >= pace.rows()) {
+            if (++count >= sizer.rows()) {
                 flush(next);
             }
         }
@@ -199,22 +199,22 @@ final class JoinProbe implements BatchSink {
             Batch batch = new Batch(
                     Batch.ALL_ROWS, count, Batch.Columns.of(keys.columns()), Batch.Columns.of(results.columns()), this);
             if (type.keepsLeft()) {
-                callFor(withPartner, true, batch);
+                callFor(withMatch, true, batch);
                 callFor(alone, false, batch);
             } else {
-                call(withPartner, leftRows, rightRows, Batch.ALL_ROWS, count, batch);
+                call(withMatch, leftRows, rightRows, Batch.ALL_ROWS, count, batch);
             }
             count = 0;
             next.accept(batch);
         }
 
-        private void callFor(PairLoop loop, boolean hasPartner, Batch batch) throws Exception {
+        private void callFor(PairLoop loop, boolean hasMatch, Batch batch) throws Exception {
             int chosen = 0;
             for (int row = 0; row < count; row++) {
                 chosenLeft[chosen] = leftRows[row];
                 chosenRight[chosen] = rightRows[row];
                 chosenResults[chosen] = row;
-                chosen += (rightRows[row] != NO_PARTNER) == hasPartner ? 1 : 0;
+                chosen += (rightRows[row] != NO_MATCH) == hasMatch ? 1 : 0;
             }
             call(loop, chosenLeft, chosenRight, chosenResults, chosen, batch);
         }

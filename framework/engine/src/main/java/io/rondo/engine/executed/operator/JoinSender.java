@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
 final class JoinSender implements BatchSink {
-    /** Rows are collected until there are so many, or so many bytes, so that a chunk has some hundred. */
+    /** Rows are collected until there are this many, or this many bytes, so that a chunk has some hundred. */
     private static final int ROWS = 1 << 16;
 
     private static final long BYTES = 4 << 20;
@@ -36,7 +36,7 @@ final class JoinSender implements BatchSink {
 
     /**
      * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
-     * @param filter the keys of the other side, if rows without a partner can stay behind
+     * @param filter the keys of the other side, if rows without a match can stay behind
      */
     JoinSender(
             Layout layout,

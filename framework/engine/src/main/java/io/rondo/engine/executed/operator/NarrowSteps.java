@@ -59,9 +59,9 @@ record NarrowSteps(Cursor cursor) {
     BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
         Results results = Results.of(mapped);
         BatchSink apply = apply(function, values, results);
-        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
+        return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
             apply.accept(batch);
-            paced.accept(batch.withValues(results.columns));
+            sized.accept(batch.withValues(results.columns));
         });
     }
 
@@ -79,11 +79,11 @@ record NarrowSteps(Cursor cursor) {
         RowGetter values = in.values().getter();
         Results results = Results.of(mapped);
         PairLoop loop = PairLoop.of(function, keys, values, results.setter);
-        return new Pace(mapped).around(results.columns, next, paced -> batch -> {
+        return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
             keys.bind(batch.keys(in.keys()));
             values.bind(batch.values(in.values()));
             loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
-            paced.accept(batch.withValues(results.columns));
+            sized.accept(batch.withValues(results.columns));
         });
     }
 

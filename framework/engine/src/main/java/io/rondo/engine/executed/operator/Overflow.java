@@ -13,7 +13,7 @@ import java.io.IOException;
 final class Overflow implements Scatter.Buckets, Closeable {
     static final int BUCKETS = 16;
 
-    /** Rows that are still too many after so many cuts have few different keys. */
+    /** Rows that are still too many after this many cuts have few different keys. */
     static final int MAX_LEVEL = 4;
 
     private final BatchHost host;

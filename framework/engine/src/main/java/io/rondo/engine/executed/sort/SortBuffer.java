@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <p>An entry has three ints: the position of the key, its length, and the length of the value, which follows the key.
  */
-final class SortBuffer<K, V> {
+public final class SortBuffer<K, V> {
     private static final int ENTRY = 3;
     /** Bytes for each entry in the index and in the arrays for sorting, which may take twice the first arena, or once a larger one. */
     private static final int ENTRY_MEMORY = 40;
@@ -37,7 +37,7 @@ final class SortBuffer<K, V> {
     private int[] partitions = new int[1024];
     private int entries;
 
-    SortBuffer(ShuffleShape<K, V> shape, DataSettings settings) {
+    public SortBuffer(ShuffleShape<K, V> shape, DataSettings settings) {
         this.shape = shape;
         this.settings = settings;
         this.arena = new Arena(shape.fold().isPresent() ? settings.foldArena() : settings.sortArena());
@@ -45,7 +45,7 @@ final class SortBuffer<K, V> {
     }
 
     /** Returns false if there is no room; an empty buffer takes any record. If a codec throws, the buffer is unchanged. */
-    boolean add(K key, V value) {
+    public boolean add(K key, V value) {
         while (!addIfRoom(key, value)) {
             if (!enlarge()) {
                 return false;
@@ -131,7 +131,7 @@ final class SortBuffer<K, V> {
     }
 
     /** Writes all records, sorted by partition and key. */
-    List<MapOutput.Segment> write(OutputStream out) throws IOException {
+    public List<MapOutput.Segment> write(OutputStream out) throws IOException {
         KeySort.Keys keys = new KeySort.Keys() {
             @Override
             public byte[] bytes() {
@@ -188,7 +188,7 @@ final class SortBuffer<K, V> {
         entries = 0;
     }
 
-    void clear() {
+    public void clear() {
         arena.clear();
         entries = 0;
     }

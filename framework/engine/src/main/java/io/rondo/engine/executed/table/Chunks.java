@@ -47,10 +47,10 @@ public final class Chunks {
     /** No date has day 0. */
     private static final long NO_DATE = 0;
 
-    /** The dates of so many packed numbers, 16 years, are kept to be shared between rows. */
+    /** The dates of this many packed numbers, 16 years, are kept to be shared between rows. */
     private static final int KEPT_DATES = 1 << 13;
 
-    /** So many short strings are kept to be shared between the rows of all chunks. */
+    /** This many short strings are kept to be shared between the rows of all chunks. */
     private static final int KEPT_STRINGS = 1 << 10;
 
     private final Schema schema;

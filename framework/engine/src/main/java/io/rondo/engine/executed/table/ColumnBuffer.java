@@ -18,7 +18,7 @@ public final class ColumnBuffer {
         this.capacity = capacity;
     }
 
-    /** A buffer with so many rows, which are still to be filled. */
+    /** A buffer with this many rows, which are still to be filled. */
     public static ColumnBuffer ofSize(int width, int rows) {
         ColumnBuffer buffer = new ColumnBuffer(width, rows);
         buffer.extend(rows);

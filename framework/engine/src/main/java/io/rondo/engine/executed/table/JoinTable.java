@@ -25,7 +25,7 @@ public final class JoinTable {
      * @param buffer has the columns of the keys, and then those of the values; it must not change any more
      * @param onlyKeys whether it is only asked which keys it has
      */
-    public JoinTable(Shape keyShape, Shape valueShape, ColumnBuffer buffer, boolean onlyKeys, Crew crew) {
+    public JoinTable(Shape keyShape, Shape valueShape, ColumnBuffer buffer, boolean onlyKeys, ParallelWork work) {
         Column[] keys = Arrays.copyOf(buffer.columns, keyShape.width());
         this.values = buffer.size() == 0
                 ? valueShape.allocate(0)
@@ -38,13 +38,13 @@ public final class JoinTable {
             count += nulls != null && keyShape.isNull(nulls, row) ? 0 : 1;
         }
         int[] numbers = new int[count];
-        this.index = KeyIndex.of(keyShape, keys, keyed, count, numbers, crew);
+        this.index = KeyIndex.of(keyShape, keys, keyed, count, numbers, work);
 
         this.starts = index.isUnique() || onlyKeys ? null : startsOf(numbers, index.size());
         this.rows = new int[onlyKeys ? 0 : count];
         int[] next = starts == null ? null : starts.clone();
         // The rows of one key stay in their order, so only a table of unique keys is filled by several threads.
-        (next == null ? crew : Crew.ALONE).forRanges(rows.length, KeyIndex.ROWS_PER_RANGE, (from, to) -> {
+        (next == null ? work : ParallelWork.ALONE).forRanges(rows.length, KeyIndex.ROWS_PER_RANGE, (from, to) -> {
             for (int i = from; i < to; i++) {
                 rows[next == null ? numbers[i] : next[numbers[i]]++] = keyed[i];
             }

@@ -7,14 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Tells which rows may have a partner in the other side of a join, so that the rest need not be shuffled. It is a Bloom
+ * Tells which rows may have a match in the other side of a join, so that the rest need not be shuffled. It is a Bloom
  * filter in which each key has three bits of one word, and so costs one access to memory. Its hash is the same in
  * every JVM, so a task that runs again sends the same rows. Immutable.
  */
 public final class KeyFilter {
     private static final int MAX_WORDS = 1 << 20;
 
-    /** With so many keys in a word, fewer than one in a hundred of the others pass. */
+    /** With this many keys in a word, fewer than one in a hundred of the others pass. */
     private static final int KEYS_PER_WORD = 4;
 
     /** The lower half of a hash chooses the word, and these parts of the upper half its bits. */

@@ -7,28 +7,28 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * Gives each different key of a join's table a number. Most rows of the large side have no partner, so both kinds
+ * Gives each different key of a join's table a number. Most rows of the large side have no match, so both kinds
  * first test one bit for each row, in a loop without branches. Immutable.
  */
 abstract class KeyIndex {
-    /** The threads of a crew take so many rows at a time. */
+    /** The threads that build it take this many rows at a time. */
     static final int ROWS_PER_RANGE = 1 << 14;
 
     private static final int WORD_SHIFT = 6;
 
-    /** A bitmap may have two words for each row, and so many more. */
+    /** A bitmap may have two words for each row, and this many more. */
     private static final int FREE_WORDS = 1 << 15;
 
     /**
      * @param rows lists the rows to index, none of which has a null key
      * @param numbers gets the number of each one's key
      */
-    static KeyIndex of(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, Crew crew) {
+    static KeyIndex of(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, ParallelWork work) {
         Dense dense = !shape.isRecord() && shape.width() == 1 ? Dense.of(keys[0], rows, count) : null;
         if (dense == null) {
-            return new Hashed(shape, keys, rows, count, numbers, crew);
+            return new Hashed(shape, keys, rows, count, numbers, work);
         }
-        crew.forRanges(count, ROWS_PER_RANGE, (from, to) -> dense.rank(keys[0].numbers, rows, from, to, numbers));
+        work.forRanges(count, ROWS_PER_RANGE, (from, to) -> dense.rank(keys[0].numbers, rows, from, to, numbers));
         return dense;
     }
 
@@ -160,7 +160,7 @@ abstract class KeyIndex {
         private static final int NONE = -1;
         private static final double SELECTIVE = 0.25;
 
-        /** The filter has a word for so many rows, or fewer. */
+        /** The filter has a word for this many rows, or fewer. */
         private static final int ROWS_PER_WORD = 4;
 
         private final Shape shape;
@@ -184,14 +184,14 @@ abstract class KeyIndex {
 
         private int componentColumn;
 
-        Hashed(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, Crew crew) {
+        Hashed(Shape shape, Column[] keys, int[] rows, int count, int[] numbers, ParallelWork work) {
             this.shape = shape;
             this.known = keys;
             this.areNumbers = count > 0 && KeyHashes.areNumbers(shape, keys);
             this.knownRows = rows;
             this.knownHashes = new long[count];
             this.slots = new int[ColumnKeys.slotsFor(count)];
-            crew.forRanges(count, ROWS_PER_RANGE, (from, to) -> insert(from, to, numbers));
+            work.forRanges(count, ROWS_PER_RANGE, (from, to) -> insert(from, to, numbers));
             this.filter = new long[2 * Integer.highestOneBit(count / ROWS_PER_WORD + 1)];
             boolean different = true;
             for (int i = 0; i < count; i++) {

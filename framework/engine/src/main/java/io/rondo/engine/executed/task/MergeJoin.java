@@ -35,7 +35,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
     private byte[] group;
     /** Whether the right side stands at a group that was not taken yet. */
     private boolean hasRight;
-    /** Whether the last left record has a partner. */
+    /** Whether the last left record has a match. */
     private boolean found;
 
     MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host) throws IOException {
@@ -69,14 +69,14 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
             }
             return;
         }
-        Iterator<Object> partners = rightValues.iterator();
+        Iterator<Object> matches = rightValues.iterator();
         if (!found && type.keepsLeft()) {
             out.emit(key, function.apply(value, null));
         }
-        while (partners.hasNext()) {
-            Object partner = partners.next();
-            // The function may change the value, which further partners need as it was.
-            out.emit(key, function.apply(partners.hasNext() ? copyLeft.apply(value) : value, partner));
+        while (matches.hasNext()) {
+            Object match = matches.next();
+            // The function may change the value, which further matches need as it was.
+            out.emit(key, function.apply(matches.hasNext() ? copyLeft.apply(value) : value, match));
         }
     }
 
@@ -104,9 +104,9 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
     }
 
     /** Emits the result of a key that the task's input has passed. */
-    private void emit(Object key, Object left, Object partner, Emitter<Object, Object> out) throws Exception {
+    private void emit(Object key, Object left, Object match, Emitter<Object, Object> out) throws Exception {
         try {
-            out.emit(key, function.apply(left, partner));
+            out.emit(key, function.apply(left, match));
         } catch (Exception | Error e) {
             host.failedAt(key);
             throw e;
@@ -120,7 +120,7 @@ final class MergeJoin implements Mapper<Object, Object, Object, Object>, Closeab
         }
     }
 
-    /** Moves past a group of the right side that has no partner. */
+    /** Moves past a group of the right side that has no match. */
     private void passRight(Emitter<Object, Object> out) throws Exception {
         host.context().progress();
         if (type.keepsRight()) {

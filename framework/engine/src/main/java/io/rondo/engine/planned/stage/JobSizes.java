@@ -31,7 +31,7 @@ public record JobSizes(
         boolean keyFilters,
         List<ObjectStep> objectSteps,
         boolean fewerSorts) {
-    /** Each process reads a side to filter by its keys, so it may be only so many times the limit for broadcasts. */
+    /** Each process reads a side to filter by its keys, so it may be only this many times the limit for broadcasts. */
     private static final int FILTERING_SIDE = 4;
 
     /**
@@ -58,7 +58,7 @@ public record JobSizes(
         return !step.action().movesRecords() && ObjectStep.isAlone(step.id(), objectSteps);
     }
 
-    /** Whether the keys of a side of so many bytes may filter the other side. */
+    /** Whether the keys of a side of this many bytes may filter the other side. */
     public boolean mayFilter(long bytes) {
         return keyFilters && broadcastLimit > 0 && bytes / FILTERING_SIDE <= broadcastLimit;
     }

@@ -28,7 +28,7 @@ import java.util.Set;
  * avoids.
  */
 final class JoinCutter {
-    /** Estimates are rough, so a left side is taken for the smaller only if the right one is so many times its size. */
+    /** Estimates are rough, so a left side is taken for the smaller only if the right one is this many times its size. */
     private static final int CLEARLY_LARGER = 2;
 
     private final GraphDraft graph;
@@ -49,7 +49,7 @@ final class JoinCutter {
     }
 
     PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
-        // Only the right side of a left join can be broadcast, since no task would know which records have no partner.
+        // Only the right side of a left join can be broadcast, since no task would know which records have no match.
         boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
         if (swap) {
             return choose(join.swapped(), right, left);

@@ -9,7 +9,6 @@ import io.rondo.base.disk.Disk;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.local.LocalShuffle;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.MapOutput;
@@ -66,7 +65,7 @@ class ShuffleOracleTest {
     private static final class Both<K, V> implements AutoCloseable {
         private final Path directory;
         private final ShuffleShape<K, V> shape;
-        private final LocalShuffle<K, V> oracle;
+        private final ListShuffle<K, V> oracle;
         private final long memory;
         private final List<MapOutput> outputs = new ArrayList<>();
 
@@ -75,7 +74,7 @@ class ShuffleOracleTest {
             this.directory = Files.createTempDirectory("shuffle");
             this.memory = memory;
             this.shape = new ShuffleShape<>(keys, values, fold, Optional.empty(), List.of(), partitions);
-            this.oracle = new LocalShuffle<>(shape);
+            this.oracle = new ListShuffle<>(shape);
         }
 
         private DataSettings settings() {

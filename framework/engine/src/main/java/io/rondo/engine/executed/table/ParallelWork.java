@@ -1,9 +1,9 @@
 package io.rondo.engine.executed.table;
 
 /** The threads that build one table: that of the task which began it, and those of the tasks that wait for it. */
-public interface Crew {
+public interface ParallelWork {
     /** Only the calling thread. */
-    Crew ALONE = (count, step, work) -> {
+    ParallelWork ALONE = (count, step, work) -> {
         for (int from = 0; from < count; from += step) {
             work.run(from, Math.min(count, from + step));
         }

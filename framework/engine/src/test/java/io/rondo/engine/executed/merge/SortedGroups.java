@@ -1,7 +1,8 @@
-package io.rondo.engine.executed.local;
+package io.rondo.engine.executed.merge;
 
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.local.BorrowedView;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -10,7 +11,7 @@ import java.util.NoSuchElementException;
  * Groups records that are sorted by their encoded keys, as simply as possible. Values are folded where keys are equal.
  * A byte view is overwritten as soon as it is no longer valid. For one thread.
  */
-public final class SortedGroups<K, V> implements Groups<K, V> {
+final class SortedGroups<K, V> implements Groups<K, V> {
     private final ShuffleShape<K, V> shape;
     private final Iterator<EncodedRecord> records;
     /** Null after the last record. */

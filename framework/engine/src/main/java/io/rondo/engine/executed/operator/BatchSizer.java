@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * Makes batches shorter where a function returns large objects, of which a thousand might not fit into memory. It
  * begins with few rows, and goes by a sample of the last results.
  */
-final class Pace {
+final class BatchSizer {
     private static final long BATCH_BYTES = 4 << 20;
     private static final int GROWTH = 8;
     private static final int SAMPLES = 8;
@@ -19,7 +19,7 @@ final class Pace {
     private final Schema schema;
     private int rows;
 
-    Pace(Shape... results) {
+    BatchSizer(Shape... results) {
         this.schema = new Schema(List.of(results));
         this.rows = schema.varies() ? 2 : Column.BATCH_ROWS;
     }
@@ -50,7 +50,7 @@ final class Pace {
         if (!schema.varies()) {
             return step.apply(next);
         }
-        BatchSink paced = step.apply(batch -> {
+        BatchSink sized = step.apply(batch -> {
             saw(results, batch.rows(), batch.count());
             next.accept(batch);
             if (rows < Column.BATCH_ROWS) {
@@ -59,13 +59,13 @@ final class Pace {
         });
         return batch -> {
             if (batch.count() <= rows) {
-                paced.accept(batch);
+                sized.accept(batch);
                 return;
             }
             batch.load();
             for (int from = 0, to; from < batch.count(); from = to) {
                 to = Math.min(batch.count(), from + rows);
-                paced.accept(batch.withRows(Arrays.copyOfRange(batch.rows(), from, to), to - from));
+                sized.accept(batch.withRows(Arrays.copyOfRange(batch.rows(), from, to), to - from));
             }
         };
     }
