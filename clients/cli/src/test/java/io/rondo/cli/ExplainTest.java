@@ -99,7 +99,7 @@ class ExplainTest {
               Count.java:4  read in
               Count.java:5  filter [objects]
               Count.java:6  groupBy [objects]
-              Count.java:7  count (to shuffle) [objects, sorted shuffle: an output or a mapper sees its order]
+              Count.java:7  count (to shuffle) [loop, sorted shuffle: an output or a mapper sees its order]
             reduce: 3 tasks; reads map
               Count.java:7  count
               Count.java:8  write out
