@@ -22,6 +22,7 @@ import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code bin/submit --explain}: plans a job as for a run and prints its stages and columns. It starts and writes nothing. */
@@ -36,16 +37,14 @@ final class Explanation {
             return withoutCluster(request);
         }
         try (Engine cluster = ClusterEngine.connect(settings)) {
-            return printout(new JobPlanner(cluster::storage, cluster.paths(), KeySampler::withRanges), request);
+            return printout(cluster::storage, cluster.paths(), request);
         }
     }
 
     /** For a job in this process or on Spark. */
     static Printout withoutCluster(JobRequest request) {
         Storages storages = Storages.withoutStore();
-        return printout(
-                new JobPlanner(uri -> outsideStore(uri, storages), new PathResolution(true), KeySampler::withRanges),
-                request);
+        return printout(uri -> outsideStore(uri, storages), new PathResolution(true), request);
     }
 
     private static Storage outsideStore(String uri, Storages storages) {
@@ -56,7 +55,8 @@ final class Explanation {
         return storages.of(uri);
     }
 
-    private static Printout printout(JobPlanner planner, JobRequest request) {
+    private static Printout printout(Function<String, Storage> storages, PathResolution paths, JobRequest request) {
+        JobPlanner planner = new JobPlanner(storages, paths, KeySampler::withRanges);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
@@ -65,15 +65,18 @@ final class Explanation {
             StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
             ColumnReport columns = ColumnReport.of(graph.plan());
+            SkipReport skips = SkipReport.of(graph.plan(), job.splits(), storages);
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "
                             + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + columns.text()
+                            + skips.text()
                             + text(job.news()),
                     new JsonObject()
                             .with("name", name)
                             .with("plan", report.json())
                             .with("columns", columns.json())
+                            .with("skipped", skips.json())
                             .with(
                                     "incremental",
                                     job.news().stream().map(Explanation::json).toList()));

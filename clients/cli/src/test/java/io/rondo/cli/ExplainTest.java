@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.io.OutputFile;
 import io.rondo.command.ExitCode;
+import io.rondo.formats.Parquet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,7 +43,15 @@ class ExplainTest {
                     .write(Text.table(args.get(1)));
             }
         }
-        class Numbers implements Program {
+        class Large implements Program {
+                record Sale(long cents) {}
+                public void define(Plan plan, Args args) {
+                    plan.read(io.rondo.formats.Parquet.rows(args.get(0), Sale.class))
+                            .filter(sale -> sale.cents() > 5)
+                            .write(Text.values(args.get(1)));
+                }
+            }
+            class Numbers implements Program {
             public void define(Plan plan, Args args) {
                 var next = new java.util.concurrent.atomic.AtomicLong();
                 plan.read(Text.lines(args.get(0)))
@@ -141,11 +151,42 @@ class ExplainTest {
         assertFalse(explain(ExitCode.SUCCEEDED, "Count", input).contains("columns"));
     }
 
+    record Cents(long cents) {}
+
+    @Test
+    void saysWhatFiltersSkip() throws Exception {
+        Path input = Files.createDirectory(data.resolve("in"));
+        for (long cents : new long[] {1, 9}) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try (var writer = Parquet.rows("out")
+                    .format()
+                    .forValues(Cents.class)
+                    .open(new OutputFile() {
+                        @Override
+                        public void write(byte[] source, int offset, int length) {
+                            bytes.write(source, offset, length);
+                        }
+
+                        @Override
+                        public void close() {}
+                    })) {
+                writer.write(null, new Cents(cents));
+            }
+            Files.write(input.resolve(cents + ".parquet"), bytes.toByteArray());
+        }
+        String text = explain(ExitCode.SUCCEEDED, "Large", input);
+        assertTrue(
+                text.endsWith("It skips 1 row in 1 file of in, since its filters need only those where cents > 5\n"),
+                text);
+        String document = explain(ExitCode.SUCCEEDED, "Large", input, "--json");
+        assertTrue(document.contains("\"rows\":1,\"files\":1}]"), document);
+    }
+
     @Test
     void saysWhyAStepRunsInOneTask() throws IOException {
         String text = explain(ExitCode.SUCCEEDED, "Numbers", input("in"));
         assertTrue(
-                text.contains("map [objects in one task: map at Count.java:24 depends on the records before]"), text);
+                text.contains("map [objects in one task: map at Count.java:32 depends on the records before]"), text);
     }
 
     @Test

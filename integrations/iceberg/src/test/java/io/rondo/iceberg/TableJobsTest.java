@@ -51,6 +51,11 @@ class TableJobsTest {
                     new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
             if (args.get(3).equals("numbered")) {
                 plan.read(table.read(Numbered.class)).map(Numbered::id).write(Text.values(args.get(2)));
+            } else if (args.get(3).equals("late")) {
+                plan.read(table.read(Named.class))
+                        .filter(row -> row.id() > 10)
+                        .map(Named::id)
+                        .write(Text.values(args.get(2)));
             } else {
                 plan.read(table.read(Named.class)).map(Named::id).write(Text.values(args.get(2)));
             }
@@ -100,6 +105,27 @@ class TableJobsTest {
         cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "named")
                 .setting("rondo.split-size", "16k"));
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 2999L), ids(out));
+    }
+
+    @Test
+    void aFilterSkipsDataFilesAndTheirRowsStillCount(MiniCluster cluster) throws Exception {
+        TestCatalog address = TestCatalog.sqlite(directory);
+        try (OpenCatalog catalog = address.open()) {
+            Table table = catalog.catalog().createTable(NAME, ITEMS);
+            ForeignFiles files = new ForeignFiles(table);
+            DataFile early = files.data(items(0, 10)).build();
+            table.newAppend().appendFile(early).commit();
+            files.append(items(10, 13));
+            table.newRowDelta()
+                    .addDeletes(
+                            files.deletes(Map.of(early, LongStream.range(2, 5))).build())
+                    .commit();
+        }
+        Path out = directory.resolve("out");
+        var result = cluster.run(TestJob.of(Ids.class, address.uri(), address.warehouse(), out.toUri(), "late"));
+        assertEquals(List.of(11L, 12L), ids(out));
+        assertEquals(7, result.counters().get("rondo.map-skipped-records"));
+        assertEquals(10, result.counters().get("rondo.map-input-records"));
     }
 
     @Test

@@ -8,9 +8,11 @@ import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.planned.usage.FilterRanges;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import java.util.Map;
 
@@ -22,7 +24,8 @@ final class SplitInput implements TaskInput {
     private long records;
     private long files;
 
-    SplitInput(TaskAttempt task, InputPlan<?, ?> input, InputSplit split, Storages storages) {
+    SplitInput(TaskAttempt task, JobPlan plan, InputSplit split, Storages storages) {
+        InputPlan<?, ?> input = plan.inputs().get(split.input());
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
@@ -33,6 +36,7 @@ final class SplitInput implements TaskInput {
             attempt.timer().switchTo(before);
             return new TimedInputFile(file, attempt.timer());
         });
+        reader.skipOutside(FilterRanges.of(plan, split.input()));
         if (input.source().isPresent()) {
             attempt.position().ofSource(reader::readsFiles);
         }
@@ -108,7 +112,10 @@ final class SplitInput implements TaskInput {
     @Override
     public void count(Map<String, Long> counters) {
         counters.put("rondo.map-input-bytes", reader.bytesRead());
-        counters.put("rondo.map-input-records", records);
+        counters.put("rondo.map-input-records", records + reader.skippedRows());
+        if (reader.skippedRows() > 0) {
+            counters.put("rondo.map-skipped-records", reader.skippedRows());
+        }
         Map<String, Long> guessed = reader.guessedRows();
         if (!guessed.isEmpty()) {
             var first = guessed.entrySet().iterator().next();

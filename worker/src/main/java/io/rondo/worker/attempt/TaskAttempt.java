@@ -146,7 +146,7 @@ final class TaskAttempt implements TaskHost {
                     : new PartitionInput(this, receive, shuffles);
         }
         InputSplit split = split(id.task());
-        return new SplitInput(this, graph.plan().inputs().get(split.input()), split, services.storages());
+        return new SplitInput(this, graph.plan(), split, services.storages());
     }
 
     private InputSplit split(int task) {

@@ -5,6 +5,8 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.GuessingReader;
@@ -22,6 +24,8 @@ final class SlicesReader implements SplitReader {
     private final long length;
     private final Opener files;
     private final Map<String, Long> guessedRows = new LinkedHashMap<>();
+    private Ranges ranges = Ranges.ALL;
+    private long skippedRows;
     private long bytesBefore;
     private FileSlice slice;
     private InputFile file;
@@ -60,6 +64,7 @@ final class SlicesReader implements SplitReader {
     private boolean openNextSlice() throws IOException {
         if (reader != null) {
             bytesBefore += slice.length();
+            skippedRows += reader instanceof SkippingReader skipping ? skipping.skippedRows() : 0;
             if (reader instanceof GuessingReader guessing && guessing.guessedRows() > 0) {
                 guessedRows.merge(slice.uri(), guessing.guessedRows(), Long::sum);
             }
@@ -74,10 +79,23 @@ final class SlicesReader implements SplitReader {
         slice = slices.next();
         file = files.open(slice);
         reader = format.open(file, slice);
+        if (reader instanceof SkippingReader skipping) {
+            skipping.skipOutside(ranges);
+        }
         if (tapped.isPresent()) {
             reader = tapped.get().begin(slice, reader);
         }
         return true;
+    }
+
+    @Override
+    public void skipOutside(Ranges accepted) {
+        ranges = accepted;
+    }
+
+    @Override
+    public long skippedRows() {
+        return skippedRows;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.recorded.EncodedSplit;
@@ -16,6 +17,7 @@ final class SourceReader implements SplitReader {
 
     private final Source<?, ?, Split> source;
     private final Optional<EncodedSplit> encoded;
+    private Ranges ranges = Ranges.ALL;
     private String name;
     private RecordReader<?, ?> reader;
     private long index = -1;
@@ -55,11 +57,24 @@ final class SourceReader implements SplitReader {
                 String text = split.toString();
                 name += text.length() > MAX_NAME ? "" : ", split " + text;
                 reader = source.open(split);
+                if (reader instanceof SplitReader files) {
+                    files.skipOutside(ranges);
+                }
             } catch (Exception e) {
                 throw new ConnectorFailure(name, e);
             }
         }
         return reader;
+    }
+
+    @Override
+    public void skipOutside(Ranges accepted) {
+        ranges = accepted;
+    }
+
+    @Override
+    public long skippedRows() {
+        return reader instanceof SplitReader files ? files.skippedRows() : 0;
     }
 
     @Override

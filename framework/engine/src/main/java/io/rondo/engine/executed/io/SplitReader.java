@@ -4,6 +4,8 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.engine.planned.usage.FilterRanges;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -20,7 +22,9 @@ public interface SplitReader extends RecordReader<Object, Object> {
 
     /** Reads a split of one of a plan's inputs. What a source throws comes as a {@link ConnectorFailure}. */
     static SplitReader of(JobPlan plan, InputSplit split, Opener files) {
-        return of(plan.inputs().get(split.input()), split, files);
+        SplitReader reader = of(plan.inputs().get(split.input()), split, files);
+        reader.skipOutside(FilterRanges.of(plan, split.input()));
+        return reader;
     }
 
     /** The same for an input that stands in for the plan's. */
@@ -37,6 +41,12 @@ public interface SplitReader extends RecordReader<Object, Object> {
     default BatchReader nextInBatches(Class<?> rowClass) throws Exception {
         return null;
     }
+
+    /** As in {@link io.rondo.engine.data.batch.SkippingReader}, for the readers that are. */
+    void skipOutside(Ranges ranges);
+
+    /** The rows that were left out of the slices that have ended. */
+    long skippedRows();
 
     /** The URI of the current file, or the names of source and split. */
     String input();

@@ -209,7 +209,7 @@ public final class JobPlanner {
     }
 
     /** @param news of each incremental input */
-    public record Explained(StageGraph graph, List<News> news) {}
+    public record Explained(StageGraph graph, List<InputSplit> splits, List<News> news) {}
 
     /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
@@ -219,7 +219,7 @@ public final class JobPlanner {
         increments.find(splitter, false);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
         return new Explained(
-                planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), increments.news());
+                planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), splits, increments.news());
     }
 
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */

@@ -5,6 +5,8 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.row.BadValue;
@@ -21,7 +23,8 @@ import java.util.BitSet;
  * <p>Each batch is checked whole before it is offered, so that its bad rows do not depend on what the steps ask for. A
  * column that cannot make a row bad is decoded only when it is asked for.
  */
-final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader {
+final class BatchedRows<R>
+        implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader, SkippingReader {
     private final RowInput<R> input;
     private final String format;
     private final RowType<R> type;
@@ -56,6 +59,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
 
     private int listedCount;
     private long rowsRead;
+    private Ranges ranges = Ranges.ALL;
 
     BatchedRows(RowInput<R> input, String format, InputFile file, FileSlice slice) {
         this.input = input;
@@ -89,6 +93,21 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     @Override
     public void select(BitSet components) {
         selected = (BitSet) components.clone();
+    }
+
+    @Override
+    public void skipOutside(Ranges accepted) {
+        ranges = input.skips() ? accepted : Ranges.ALL;
+    }
+
+    @Override
+    public long skippedRows() throws IOException {
+        try {
+            return ranges.isAll() || slice.fileLength() == 0 ? 0 : opened().skippedRows();
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            watched.throwStorageFailure();
+            throw watched.unreadable(e, null);
+        }
     }
 
     @Override
@@ -138,6 +157,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
     private SliceBatches opened() throws IOException {
         if (batches == null) {
             batches = input.batches(watched, slice, type.withDefaults(DirectoryColumns.of(slice.uri())));
+            batches.skipOutside(ranges);
         }
         return batches;
     }
@@ -149,6 +169,7 @@ final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, Reject
         opened().reportTo(problems);
         begun = true;
         batches.select(selected);
+        rowsRead += batches.skippedRows();
     }
 
     private int endAtFirstBad(int[] rows, int count) {

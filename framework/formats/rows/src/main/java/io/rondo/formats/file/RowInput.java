@@ -35,6 +35,11 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
         return false;
     }
 
+    /** Whether {@link SliceBatches#skipOutside} may have an effect. */
+    public boolean skips() {
+        return false;
+    }
+
     /** The files of a path in this format. */
     public final Input<Long, R> at(String path) {
         return new Input<>(List.of(path), this, Long.class, type.javaClass());

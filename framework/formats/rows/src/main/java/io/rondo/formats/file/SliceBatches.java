@@ -2,6 +2,7 @@ package io.rondo.formats.file;
 
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Ranges;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
@@ -28,6 +29,13 @@ public interface SliceBatches extends Closeable {
 
     /** As in {@link io.rondo.plan.format.GuessingReader}. */
     default long guessedRows() {
+        return 0;
+    }
+
+    /** As in {@link io.rondo.engine.data.batch.SkippingReader}. Called at most once, before any other method. */
+    default void skipOutside(Ranges ranges) {}
+
+    default long skippedRows() throws IOException {
         return 0;
     }
 

@@ -2,12 +2,18 @@ package io.rondo.formats.parquet;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
@@ -20,6 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
 
 /** The conditions on one column. A row group is read whenever its statistics leave a doubt. */
@@ -197,6 +204,33 @@ final class ColumnFilters {
         Object min = limit(chunk.min(), chunk.column(), type);
         Object max = limit(chunk.max(), chunk.column(), type);
         return min == null || max == null || compare(min, max) > 0 || range.test(min, max);
+    }
+
+    /** What the statistics say of a chunk without bad values. Nothing, if reading may change their order or make nulls. */
+    static Ranges.Span span(ChunkStatistics chunk, ScalarType type) {
+        SchemaNode column = chunk.column();
+        Class<?> wanted = type.javaClass();
+        Class<?> stored = column.meaning == Meaning.TIME ? LocalTime.class : LogicalValues.classOf(column);
+        boolean whole = stored == Integer.class || stored == Long.class || column.meaning == Meaning.UNSIGNED;
+        boolean keepsOrder = stored == wanted
+                || (whole && Number.class.isAssignableFrom(wanted))
+                || (wanted == Double.class && (stored == Float.class || stored == BigDecimal.class))
+                || (wanted == String.class && stored == byte[].class)
+                || (column.meaning == Meaning.TIMESTAMP && (wanted == Instant.class || wanted == LocalDateTime.class));
+        if (!keepsOrder || !type.pattern().isEmpty()) {
+            return Ranges.Span.UNKNOWN;
+        }
+        boolean required = column.repetition == FieldRepetitionType.REQUIRED;
+        int kinds = (required || chunk.nulls() == 0 ? 0 : Ranges.NULL)
+                | (required || chunk.min() != null || chunk.nulls() != chunk.values() ? Ranges.NOT_NULL : 0);
+        Object min = chunk.min() == null ? null : limit(chunk.min(), column, type);
+        Object max = chunk.min() == null ? null : limit(chunk.max(), column, type);
+        if (min == null || max == null || compare(min, max) > 0) {
+            return new Ranges.Span(kinds, null, null);
+        } else if (min instanceof TextKey low && max instanceof TextKey high) {
+            return new Ranges.Span(kinds, low.text, high.text);
+        }
+        return new Ranges.Span(kinds, min, max);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Ranges;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
@@ -65,9 +66,11 @@ final class ParquetBatches implements SliceBatches {
     /** The fields that are selected or tested. */
     private final BitSet used = new BitSet();
 
-    /** By row group, the fields that could make one of its rows bad; null if it is not read, and before the first batch. */
+    /** By row group, the fields that could make one of its rows bad; null if it is not read, and until the groups are chosen. */
     private BitSet[] risky;
 
+    private Ranges ranges = Ranges.ALL;
+    private long skippedRows;
     private BadRows badRows;
     private int nextGroup;
     private RowGroup group;
@@ -185,7 +188,8 @@ final class ParquetBatches implements SliceBatches {
     }
 
     private boolean nextGroup() throws IOException {
-        if (risky == null) {
+        if (nextGroup == 0) {
+            chooseGroups();
             announceGroups();
         }
         while (nextGroup < footer.groups.size()) {
@@ -202,25 +206,78 @@ final class ParquetBatches implements SliceBatches {
         return false;
     }
 
-    /** Finds the row groups to read, and tells the file which of their chunks are needed. */
-    private void announceGroups() throws IOException {
+    @Override
+    public void skipOutside(Ranges accepted) {
+        ranges = accepted;
+    }
+
+    @Override
+    public long skippedRows() throws IOException {
+        if (!ranges.isAll()) {
+            chooseGroups();
+        }
+        return skippedRows;
+    }
+
+    /** Finds the row groups to read. One that may have a bad row is read whatever the ranges are. */
+    private void chooseGroups() throws IOException {
+        if (risky != null) {
+            return;
+        }
         BitSet[] found = new BitSet[footer.groups.size()];
-        for (int number = 0; number < footer.groups.size(); number++) {
+        long end = 0;
+        for (int number = 0; number < found.length; number++) {
             RowGroup each = footer.groups.get(number);
+            end += each.rows();
             if (each.rows() > 0
                     && isInSlice(each)
                     && (tested.isEmpty() || filter.group().test(statistics(each)))) {
                 found[number] = riskyFields(each);
+                if (!ranges.isAll() && found[number].isEmpty() && !ranges.mayHoldAny(field -> span(each, field))) {
+                    found[number] = null;
+                    skippedRows += each.rows() - deletedAmong(end - each.rows(), end);
+                }
+            }
+        }
+        risky = found;
+    }
+
+    private long deletedAmong(long from, long to) {
+        return from < deleted.length()
+                ? deleted.get((int) from, (int) Math.min(to, deleted.length())).cardinality()
+                : 0;
+    }
+
+    private Ranges.Span span(RowGroup of, int field) {
+        SchemaNode column = stored[field];
+        if (column == null) {
+            return Ranges.Span.of(absent[field]);
+        }
+        if (!column.isColumn()
+                || column.isRepeated()
+                || !(type.fields().get(field).type() instanceof ScalarType scalar)) {
+            return Ranges.Span.UNKNOWN;
+        }
+        try {
+            return ColumnFilters.span(ChunkStatistics.of(footer, of.chunks()[column.leaf], column), scalar);
+        } catch (IOException damaged) {
+            return Ranges.Span.UNKNOWN;
+        }
+    }
+
+    /** Tells the file which chunks are needed. */
+    private void announceGroups() throws IOException {
+        for (int number = 0; number < risky.length; number++) {
+            if (risky[number] != null) {
                 List<ByteRange> chunks = new ArrayList<>();
                 for (int field = 0; field < readers.length; field++) {
-                    if (readers[field] != null && (used.get(field) || found[number].get(field))) {
-                        addChunks(each, stored[field], chunks);
+                    if (readers[field] != null && (used.get(field) || risky[number].get(field))) {
+                        addChunks(footer.groups.get(number), stored[field], chunks);
                     }
                 }
                 file.willRead(chunks);
             }
         }
-        risky = found;
     }
 
     private BitSet riskyFields(RowGroup of) throws IOException {

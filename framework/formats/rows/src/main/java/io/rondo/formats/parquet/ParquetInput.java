@@ -39,6 +39,12 @@ public final class ParquetInput<R> extends RowInput<R> {
         return new ParquetBatches(file, slice, table.isPresent() ? type : columns, filter, table);
     }
 
+    /** With a condition, nobody knows how many rows of a row group belong to the input. */
+    @Override
+    public boolean skips() {
+        return filter.fields().isEmpty();
+    }
+
     @Override
     public String name() {
         return super.name() + " where " + condition;

@@ -1,0 +1,88 @@
+package io.rondo.cli;
+
+import io.rondo.api.io.FileSlice;
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.engine.data.batch.SkippingReader;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.planned.usage.FilterRanges;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.formats.file.RowInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What a job's filters spare it of each input of files, for {@code bin/submit --explain}. It reads their footers. */
+record SkipReport(List<Skipped> inputs) {
+    /** @param files the number of those that have any skipped rows */
+    record Skipped(String path, String ranges, long rows, int files) {}
+
+    static SkipReport of(JobPlan plan, List<InputSplit> splits, Function<String, Storage> storages) {
+        List<Skipped> inputs = new ArrayList<>();
+        for (int number = 0; number < plan.inputs().size(); number++) {
+            InputPlan<?, ?> input = plan.inputs().get(number);
+            Ranges ranges = FilterRanges.of(plan, number);
+            if (ranges.isAll()
+                    || input.files().isEmpty()
+                    || !(input.files().get().format() instanceof RowInput<?> format && format.skips())) {
+                continue;
+            }
+            Map<String, Long> rows = new HashMap<>();
+            for (InputSplit split : splits) {
+                for (FileSlice slice : split.input() == number ? split.slices() : List.<FileSlice>of()) {
+                    rows.merge(slice.uri(), skippedRows(input, slice, ranges, storages), Long::sum);
+                }
+            }
+            rows.values().removeIf(count -> count == 0);
+            inputs.add(new Skipped(
+                    Passwords.hiddenIn(String.join(", ", input.paths())),
+                    ranges.toString(),
+                    rows.values().stream().reduce(0L, Long::sum),
+                    rows.size()));
+        }
+        return new SkipReport(inputs);
+    }
+
+    private static long skippedRows(
+            InputPlan<?, ?> input, FileSlice slice, Ranges ranges, Function<String, Storage> storages) {
+        try (var reader = input.files()
+                .orElseThrow()
+                .format()
+                .open(storages.apply(slice.uri()).open(slice), slice)) {
+            SkippingReader skipping = (SkippingReader) reader;
+            skipping.skipOutside(ranges);
+            return skipping.skippedRows();
+        } catch (IOException unreadable) {
+            return 0; // the job reports it
+        }
+    }
+
+    /** A line for each input, each after a line break. */
+    String text() {
+        return inputs.stream()
+                .map(input -> "\n"
+                        + ControlCharacters.escaped("It skips " + Quantities.count(input.rows, "row") + " in "
+                                + Quantities.count(input.files, "file") + " of " + input.path
+                                + ", since its filters need only those where " + input.ranges))
+                .collect(Collectors.joining());
+    }
+
+    List<JsonObject> json() {
+        return inputs.stream()
+                .map(input -> new JsonObject()
+                        .with("path", input.path)
+                        .with("ranges", input.ranges)
+                        .with("rows", input.rows)
+                        .with("files", input.files))
+                .toList();
+    }
+}
