@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("BigDecimalEquals")
 class FilterRangesTest {
     private static final LocalDate FIRST = LocalDate.of(2025, 1, 1);
     private static final AtomicBoolean INITIALIZED = new AtomicBoolean();
@@ -109,6 +110,7 @@ class FilterRangesTest {
     @Test
     void whatMayChangeOrThrowEndsTheSearch() {
         long[] cell = {1};
+        String noDate = "never";
         Set<String> names = new HashSet<>(Set.of("a"));
         assertRanges("true", row -> row.id() > changing);
         assertRanges("true", row -> row.id() > cell[0]);
@@ -116,10 +118,10 @@ class FilterRangesTest {
         assertRanges("true", row -> "a".equals(row.text()) == names.contains("a"));
         assertRanges("true", row -> changing++ > 0 && row.id() > 1);
         assertRanges("true", row -> row.id() / row.count() > 0 && row.id() > 1);
-        assertRanges("true", row -> LocalDate.parse("never").isAfter(FIRST) && row.id() > 1);
+        assertRanges("true", row -> LocalDate.parse(noDate).isAfter(FIRST) && row.id() > 1);
         assertRanges("id > 1", row -> row.id() > 1 && changing++ > 0 && row.count() > 1);
         assertRanges("true", row -> {
-            Thread.yield();
+            System.out.flush();
             return false;
         });
         assertRanges("true", row -> {

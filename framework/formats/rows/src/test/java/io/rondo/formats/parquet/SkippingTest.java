@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row groups that filters cannot accept are left out, and nobody can tell. {@code -Drondo.files=1000} tries more. */
+@SuppressWarnings("BigDecimalEquals")
 class SkippingTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final List<String> TEXTS =
