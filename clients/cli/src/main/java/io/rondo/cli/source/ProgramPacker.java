@@ -1,5 +1,6 @@
 package io.rondo.cli.source;
 
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.LocalDirectory;
@@ -27,12 +28,21 @@ public final class ProgramPacker implements AutoCloseable {
      */
     public record Packed(List<Path> classPath, String programClass, List<String> arguments) {}
 
+    private static final long CACHE_BYTES = 32 << 20;
+
     private final boolean quiet;
+    private final CompilationCache cache;
     private LocalDirectory directory;
 
     /** @param quiet whether the compiler's warnings are dropped, and not printed on standard error */
     public ProgramPacker(boolean quiet) {
+        this(quiet, UserHome.directory().resolve("compiled"));
+    }
+
+    /** @param cache the directory in which compiled sources are kept */
+    ProgramPacker(boolean quiet, Path cache) {
         this.quiet = quiet;
+        this.cache = new CompilationCache(cache, CACHE_BYTES);
     }
 
     /** Whether a program is given in a form that has to be packed. */
@@ -109,7 +119,7 @@ public final class ProgramPacker implements AutoCloseable {
             requireCompiler(program);
             LoadedProgram.classLoader(libraries, null).close(); // explains a damaged jar better than the compiler
             Path classes = Files.createDirectory(scratch().resolve("classes"));
-            String printed = SourceCompiler.compile(files.sources(), libraries, classes);
+            String printed = SourceCompiler.compile(files.sources(), libraries, classes, cache);
             if (!quiet && !printed.isEmpty()) {
                 System.err.println(printed);
             }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
@@ -32,17 +33,28 @@ final class SourceCompiler {
      *
      * @param classes the directory for the result
      */
-    static String compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
+    static String compile(List<Path> sources, List<Path> libraries, Path classes, CompilationCache cache)
+            throws IOException {
         List<SourceFile> units = new ArrayList<>();
         for (Path source : sources) {
             units.add(new SourceFile(source));
         }
+        List<Path> own = ownClassPath();
+        CompilationCache.Compilation javac = directory -> javac(units, libraries, own, directory);
+        Optional<String> key = CompilationKey.of(units, libraries, own, options());
+        return key.isPresent() ? cache.compile(key.get(), javac, classes) : javac.into(classes);
+    }
+
+    private static String javac(List<SourceFile> units, List<Path> libraries, List<Path> own, Path classes)
+            throws IOException {
+        List<Path> classPath = new ArrayList<>(libraries);
+        classPath.addAll(own);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter printed = new StringWriter();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
-            files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath(libraries));
+            files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             // Otherwise the compiler looks for sources and plugins in the libraries.
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
@@ -65,9 +77,9 @@ final class SourceCompiler {
         return options;
     }
 
-    /** What the program will see when it runs, in that order. On Spark, Rondo is in a class loader of its own. */
-    private static List<Path> classPath(List<Path> libraries) {
-        List<Path> path = new ArrayList<>(libraries);
+    /** What the program will see after its libraries, in that order. On Spark, Rondo is in a class loader of its own. */
+    private static List<Path> ownClassPath() {
+        List<Path> path = new ArrayList<>();
         if (SourceCompiler.class.getClassLoader() instanceof URLClassLoader own) {
             for (URL url : own.getURLs()) {
                 path.add(Path.of(URI.create(url.toString())));

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ProgramPackerTest {
     @TempDir
     Path directory;
+
+    @TempDir
+    Path cache;
 
     private final List<ProgramPacker> packers = new ArrayList<>();
 
@@ -61,7 +65,7 @@ class ProgramPackerTest {
     }
 
     private Packed pack(Path program, List<Path> libraries, String... words) {
-        ProgramPacker packer = new ProgramPacker(true);
+        ProgramPacker packer = new ProgramPacker(true, cache);
         packers.add(packer);
         return packer.pack(program, List.of(words), libraries);
     }
@@ -145,6 +149,22 @@ class ProgramPackerTest {
         Packed packed = pack(write("Own.java", "class Own extends Base {}"), List.of(library));
         assertEquals("Own", packed.programClass());
         assertEquals(library, packed.classPath().get(1));
+    }
+
+    @Test
+    void aChangedSourceOrLibraryIsCompiledAgainAndNothingElse() throws IOException {
+        Path limit = write(
+                "Limit.java", "class Limit { static final int MOST = 1; public static void main(String[] a) {} }");
+        Path source = write("Job.java", "class Job { int most = Limit.MOST; public static void main(String[] a) {} }");
+        byte[] first = Files.readAllBytes(jar(pack(source, List.of(jar(pack(limit))))));
+        assertArrayEquals(first, Files.readAllBytes(jar(pack(source, List.of(jar(pack(limit)))))));
+        assertEquals(2, cache.toFile().list().length);
+
+        Files.writeString(limit, Files.readString(limit).replace('1', '2'));
+        assertFalse(Arrays.equals(first, Files.readAllBytes(jar(pack(source, List.of(jar(pack(limit))))))));
+        refusal("compile-failed", source);
+        refusal("compile-failed", source);
+        assertEquals(4, cache.toFile().list().length);
     }
 
     @Test
