@@ -39,6 +39,7 @@ final class TrainingRun {
         Path input = Files.writeString(directory.resolve("in"), "some words\n");
         boolean succeeded =
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
+        TrainingSource.run(directory, input);
         TrainingTables.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();
@@ -50,7 +51,7 @@ final class TrainingRun {
         System.exit((succeeded ? ExitCode.SUCCEEDED : ExitCode.FAILED).number());
     }
 
-    private static boolean submit(String... words) {
+    static boolean submit(String... words) {
         return new SubmitCommand().execute(words) == ExitCode.SUCCEEDED;
     }
 
