@@ -29,9 +29,11 @@ import java.beans.XMLDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -276,6 +278,35 @@ class ArchitectureTest {
                         .or(assignableTo(OutputFormat.class)))
                 .should()
                 .implement(HadoopConnector.class));
+    }
+
+    /**
+     * ASM's classes are too old for the archive of classes, which then leaves out their subclasses too. Java 17 crashes on an
+     * archived lambda whose outermost class is left out.
+     */
+    @Test
+    void noNestedClassOfASubclassOfAsmHasALambda() {
+        List<String> found = new ArrayList<>();
+        for (JavaClass nested : all) {
+            JavaClass outer = nested;
+            while (outer.getEnclosingClass().isPresent()) {
+                outer = outer.getEnclosingClass().get();
+            }
+            DescribedPredicate<JavaClass> asm = resideInAPackage("org.objectweb.asm..");
+            if (outer.isAssignableTo(asm) && !nested.isAssignableTo(asm) && makesLambda(nested)) {
+                found.add(nested.getName());
+            }
+        }
+        assertEquals(List.of(), found);
+    }
+
+    private static boolean makesLambda(JavaClass type) {
+        try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .contains("java/lang/invoke/LambdaMetafactory");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

@@ -42,6 +42,11 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
+    public Throwable unwritable(Object key, Object value, Throwable e) {
+        return CheckedEmitter.failure(key, value, e);
+    }
+
+    @Override
     public void progress() {
         attempt.checkCancelled();
     }

@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.io.ConnectorFailure;
@@ -67,7 +68,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 out.emit(key, value);
             }
         } catch (Throwable e) { // some languages throw checked exceptions here
-            fail(isEngineFailure(e) ? e : notSerialisable(kind(key), kind(value), e));
+            fail(failure(key instanceof EncodedKey encoded ? encoded.decode() : key, value, e));
         }
         writing = false;
         records++;
@@ -100,6 +101,11 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 return writer.refusedRow();
             }
         };
+    }
+
+    /** What to report of an exception while a record was written. */
+    static Throwable failure(Object key, Object value, Throwable e) {
+        return isEngineFailure(e) ? e : notSerialisable(kind(key), kind(value), e);
     }
 
     /** Whether to report the exception as it is, and not as a fault of the record. */

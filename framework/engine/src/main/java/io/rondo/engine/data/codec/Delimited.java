@@ -5,13 +5,12 @@ import io.rondo.plan.bytes.ByteOutput;
 
 /** Writes an encoding with its length + 1 before it, or 0 for null, so that other bytes can follow. For one thread. */
 public final class Delimited<T> {
-    /** A larger buffer is not kept. */
-    private static final int MAX_SCRATCH = 1 << 20;
+    /** The largest length + 1 that takes one byte. */
+    private static final int SHORT = 127;
 
     private final Codec<T> codec;
     private final String what;
     private final ByteInput part = new ByteInput();
-    private ByteOutput scratch = new ByteOutput(32);
 
     public Delimited(Codec<T> codec) {
         this(codec, "value");
@@ -28,13 +27,27 @@ public final class Delimited<T> {
             out.writeLength(0);
             return;
         }
-        scratch.position = 0;
-        codec.write(value, scratch);
-        BytesCodec.requireSize(scratch.position, what);
-        writeEncoded(scratch.bytes, 0, scratch.position, out);
-        if (scratch.position > MAX_SCRATCH) {
-            scratch = new ByteOutput(32);
+        // Most encodings are short, so they are written in place, behind one byte for their length.
+        int start = out.position;
+        out.writeByte(0);
+        codec.write(value, out);
+        int length = out.position - start - 1;
+        if (length < SHORT) {
+            out.bytes[start] = (byte) (length + 1);
+        } else {
+            BytesCodec.requireSize(length, what);
+            widenLength(start, length, out);
         }
+    }
+
+    private static void widenLength(int start, int length, ByteOutput out) {
+        int end = out.position;
+        out.writeLength(length + 1); // makes the room
+        int width = out.position - end;
+        System.arraycopy(out.bytes, start + 1, out.bytes, start + width, length);
+        out.position = start;
+        out.writeLength(length + 1);
+        out.position += length;
     }
 
     /** Writes a value that the codec has encoded before. */

@@ -12,8 +12,8 @@ public abstract class ColumnEmitter implements Emitter<Object, Object> {
         /** Called when that row is filled. */
         void filled();
 
-        /** Called in place of that if the record cannot be taken apart or encoded. */
-        void failed(Throwable e);
+        /** Called in place of that if the record cannot be taken apart or encoded. It throws. */
+        void refused(Object key, Object value, Throwable e);
     }
 
     RowSetter keys;
@@ -36,8 +36,7 @@ public abstract class ColumnEmitter implements Emitter<Object, Object> {
                 keys.set(row, key);
                 values.set(row, value);
             } catch (RuntimeException | Error e) {
-                rows.failed(e);
-                throw e;
+                rows.refused(key, value, e);
             }
             rows.filled();
         }

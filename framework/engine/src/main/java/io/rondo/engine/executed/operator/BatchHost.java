@@ -28,6 +28,11 @@ public interface BatchHost {
     /** Names the key at which a join has failed, for the message. */
     default void failedAt(Object key) {}
 
+    /** The failure to report for a record that could not be encoded. */
+    default Throwable unwritable(Object key, Object value, Throwable e) {
+        return e;
+    }
+
     /** Throws if the attempt was cancelled. */
     void progress();
 

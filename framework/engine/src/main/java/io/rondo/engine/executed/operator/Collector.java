@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.ColumnEmitter;
 import io.rondo.engine.data.loop.Cursor;
@@ -29,6 +30,9 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     private final Object[] places = new Object[Column.BATCH_ROWS];
     private final long[] offsets = new long[Column.BATCH_ROWS];
     private int count;
+    /** While a record is taken or a batch is passed on, and after a failure. */
+    private boolean busy;
+
     private Throwable failure;
 
     Collector(Layout layout, BatchHost host, BatchSink next) {
@@ -48,9 +52,16 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     @Override
     public int next() {
         thread.require();
+        if (busy) {
+            failed(
+                    RondoException.user(
+                            "emitted-within",
+                            "A record was emitted while another was being written, by code that writes it: an accessor, a fold or a later step. Emit from map, reduce, setup or cleanup."));
+        }
         if (failure != null) {
             check();
         }
+        busy = true;
         return count;
     }
 
@@ -61,12 +72,20 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         if (++count >= sizer.rows() || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
+        busy = false;
     }
 
     @Override
-    public void failed(Throwable e) {
-        failure = e;
-        host.failed();
+    public void refused(Object key, Object value, Throwable e) {
+        failed(host.unwritable(key, value, e));
+        check();
+    }
+
+    private void failed(Throwable e) {
+        if (failure == null) {
+            failure = e;
+            host.failed();
+        }
     }
 
     /** Passes on the records that wait. */
@@ -74,6 +93,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         check();
         Cursor.Origins origins = cursor.origins;
         int row = cursor.row;
+        busy = true;
         try {
             host.progress();
             if (count > 0) {
@@ -87,8 +107,9 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
             }
         } catch (Throwable e) {
             failed(e);
-            check();
         }
+        check();
+        busy = false;
         count = 0;
         cursor.origins = origins;
         cursor.row = row;

@@ -15,6 +15,9 @@ import java.util.Arrays;
  * emptied into an {@link Overflow} each time that it is full, whose buckets are then merged in the same way.
  */
 final class FoldReceiver extends ChunkReceiver {
+    /** How often the table is weighed at least, while chunks of its own size arrive. */
+    private static final int WEIGHINGS = 4;
+
     private final Shape keys;
 
     private final GroupTable table;
@@ -27,6 +30,7 @@ final class FoldReceiver extends ChunkReceiver {
     private final Bucket bucket = new Bucket(1);
     private long records;
     private long groups;
+    private long unweighed;
 
     /** @param next takes the groups as {@link FoldedRows} gives them */
     FoldReceiver(Layouts.Fold fold, long maxBytes, BatchHost host, BatchSink next) {
@@ -79,6 +83,12 @@ final class FoldReceiver extends ChunkReceiver {
             table.group(batch.keys(keys), batch.rows(), batch.count(), true);
             Column[] states = Arrays.copyOfRange(decoded.columns(), keys.width(), decoded.columns().length);
             table.mergeStates(states, batch.rows(), batch.count(), batch.enter(host.cursor()));
+            // One row may bring all values of a frequent key.
+            unweighed += table.schema().varies() ? chunk.length : 0;
+            if (unweighed > maxBytes / WEIGHINGS) {
+                table.weighAgain();
+                unweighed = 0;
+            }
             if (level <= Overflow.MAX_LEVEL && table.size() > 1 && table.bytes() > maxBytes) {
                 overflow = overflow == null ? new Overflow(host, level, chunk) : overflow;
                 spill();

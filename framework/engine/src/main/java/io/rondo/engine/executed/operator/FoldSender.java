@@ -54,7 +54,9 @@ final class FoldSender implements BatchSink {
     private final ChunkEmitter chunks;
 
     private final FoldedRows groups;
-    private final EncodedKey encodedKey = new EncodedKey();
+    /** Null unless the keys are packed. */
+    private final EncodedKey encodedKey;
+
     private int unsearched;
     private boolean growing;
     private long rows;
@@ -81,6 +83,7 @@ final class FoldSender implements BatchSink {
             this.merge = partByPart(states, arguments);
         }
         this.maxBytes = maxBytes;
+        this.encodedKey = fold.keys().isPacked() ? new EncodedKey(fold.keys().codec(0)) : null;
         this.shuffle = shuffle;
         this.out = out;
         this.chunks = shuffle != null && shuffle.inChunks()
@@ -189,7 +192,7 @@ final class FoldSender implements BatchSink {
             Cursor cursor = batch.enter(host.cursor());
             for (int row = 0; row < batch.count(); row++) {
                 cursor.row = row;
-                Object key = fold.keys().isPacked() ? encoded(keyColumns[0], row) : keys.get(row);
+                Object key = encodedKey != null ? encoded(keyColumns[0], row) : keys.get(row);
                 out.emit(key, columnar.partial().apply(parts.get(row)));
             }
         };

@@ -139,7 +139,7 @@ final class ByteKeys implements KeyTable {
     private void readAhead(int count) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            int slot = SLOT * (home(hashes[i]));
+            int slot = SLOT * home(hashes[i]);
             sum += slots[slot] + slots[slot + SECOND];
         }
         touched += sum;

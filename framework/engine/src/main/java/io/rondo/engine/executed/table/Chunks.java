@@ -61,6 +61,9 @@ public final class Chunks {
     private LocalDate[] dates;
     private String[] shared;
     private long objectBytes;
+    /** The sum of the lengths that were read ahead. Without it, the compiler would not read them. */
+    @SuppressWarnings("unused")
+    private int touched;
 
     public Chunks(Schema schema) {
         this.schema = schema;
@@ -130,10 +133,7 @@ public final class Chunks {
             }
             pack(count);
         } else if (schema.type(column) == String.class) {
-            Arrays.fill(strings, null);
-            for (int i = 0; i < count; i++) {
-                writeString((String) objects[rows[from + i]], schema.codec(column));
-            }
+            writeStrings(objects, rows, from, count, schema.codec(column));
         } else {
             int before = out.position;
             for (int i = 0; i < count; i++) {
@@ -149,12 +149,28 @@ public final class Chunks {
                 : ((long) date.getYear() << MONTH_BITS | date.getMonthValue()) << DAY_BITS | date.getDayOfMonth();
     }
 
-    private void writeString(String text, Delimited<Object> codec) {
-        boolean isShort = text != null && text.length() <= SHORT_STRING;
+    /** Strings are no longer kept to be repeated if hardly any of the first ones was. */
+    private void writeStrings(Object[] objects, int[] rows, int from, int count, Delimited<Object> codec) {
+        Arrays.fill(strings, null);
+        int lengths = 0;
+        for (int i = 0; i < count; i++) { // a loop of its own, in which cache misses overlap
+            lengths += objects[rows[from + i]] instanceof String text ? text.length() : 0;
+        }
+        touched += lengths;
+        int repeated = 0;
+        for (int i = 0; i < count; i++) {
+            boolean keeps = i < SLOTS || repeated >= SLOTS / 16;
+            repeated += writeString((String) objects[rows[from + i]], keeps, codec) ? 1 : 0;
+        }
+    }
+
+    /** Returns whether it is a repetition. */
+    private boolean writeString(String text, boolean keeps, Delimited<Object> codec) {
+        boolean isShort = keeps && text != null && text.length() <= SHORT_STRING;
         int slot = isShort ? (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1) : 0;
         if (isShort && text.equals(strings[slot])) {
             out.writeByte(slot);
-            return;
+            return true;
         }
         objectBytes += Schema.weigh(text);
         out.writeByte(isShort ? SLOTS + slot : NOT_KEPT);
@@ -162,6 +178,7 @@ public final class Chunks {
         if (isShort) {
             strings[slot] = text;
         }
+        return false;
     }
 
     /** Estimates the memory of the objects that all chunks so far will be decoded into. */

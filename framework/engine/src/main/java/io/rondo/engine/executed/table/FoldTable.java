@@ -149,7 +149,7 @@ public final class FoldTable extends GroupTable {
     @Override
     public long bytes() {
         if (ofStates.varies() && rowsSinceWeighed >= 2L * size() + (ofStates.hasMutable() ? rowsInAll / 4 : 0)) {
-            forgetWeight();
+            weighAgain();
         }
         if (weighed < size()) {
             bytes += ofStates.weigh(states(), weighed, size());
@@ -158,7 +158,8 @@ public final class FoldTable extends GroupTable {
         return keys.bytes() + bytes;
     }
 
-    private void forgetWeight() {
+    @Override
+    public void weighAgain() {
         weighed = 0;
         bytes = 0;
         rowsSinceWeighed = 0;
@@ -176,6 +177,6 @@ public final class FoldTable extends GroupTable {
         }
         keys.clear();
         rowsInAll = 0;
-        forgetWeight();
+        weighAgain();
     }
 }

@@ -102,6 +102,9 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     /** Estimates its memory, from the values alone. */
     public abstract long bytes();
 
+    /** Says that its states may have grown much, though by few rows. */
+    public void weighAgain() {}
+
     /** Removes all groups, and keeps the arrays. */
     public abstract void clear();
 }

@@ -3,7 +3,7 @@ package io.rondo.engine.executed.table;
 import io.rondo.engine.data.batch.Column;
 
 /**
- * The keys of a {@link FoldTable}. It numbers them in the order of their arrival, so the order of a table never depends
+ * The keys of a {@link GroupTable}. It numbers them in the order of their arrival, so the order of a table never depends
  * on its size or its hash. For one thread.
  */
 interface KeyTable {

@@ -117,11 +117,11 @@ public final class Schema {
         if (value == null || value instanceof String) {
             return weigh((String) value);
         } else if (value instanceof byte[] bytes) {
-            return ARRAY + bytes.length;
+            return (long) ARRAY + bytes.length;
         } else if (value instanceof BigDecimal number && number.precision() <= LONG_DIGITS
                 || value instanceof Temporal) {
             return OBJECT + ARRAY;
-        } else if (value instanceof Accumulator state && state.memory() > 0) {
+        } else if (value instanceof Accumulator state && state.knowsMemory()) {
             return state.memory();
         }
         encoded.position = 0;
@@ -132,7 +132,7 @@ public final class Schema {
                 withoutCodec.set(column); // records that stay within a stage need none
             }
         }
-        return weighEncoded(1, encoded.position);
+        return Math.max(weighEncoded(1, encoded.position), value instanceof Accumulator state ? state.memory() : 0);
     }
 
     static long weigh(String text) {

@@ -29,6 +29,7 @@ final class TopTable extends GroupTable {
 
     private int[] places = {};
     private int[] groupOfRow = {};
+    private long[] bytesOfRow = {};
     /** The bytes of the kept rows. */
     private long bytes;
     /** The place up to which {@link #range} has given the rows, and the keys from which it takes theirs. */
@@ -135,9 +136,10 @@ final class TopTable extends GroupTable {
     private void copyWinners(Column[] states, int changed) {
         if (groupOfRow.length < kept.size() + changed) {
             groupOfRow = Arrays.copyOf(groupOfRow, 2 * (kept.size() + changed));
+            bytesOfRow = Arrays.copyOf(bytesOfRow, groupOfRow.length);
         }
         for (int i = 0; i < lost; i++) {
-            bytes -= ofStates.weigh(kept.columns, losers[i], losers[i] + 1);
+            bytes -= bytesOfRow[losers[i]];
         }
         int count = 0;
         for (int i = 0; i < changed; i++) {
@@ -145,9 +147,11 @@ final class TopTable extends GroupTable {
             for (int place = group * perGroup; place < (group + 1) * perGroup && places[place] != FREE; place++) {
                 if (places[place] < 0) {
                     winners[count] = ~places[place];
-                    bytes += ofStates.weigh(states, winners[count], winners[count] + 1);
+
                     places[place] = lost > 0 ? losers[--lost] : kept.extend(1);
                     groupOfRow[places[place]] = group;
+                    bytesOfRow[places[place]] = ofStates.weigh(states, winners[count], winners[count] + 1);
+                    bytes += bytesOfRow[places[place]];
                     targets[count++] = places[place];
                 }
             }
@@ -187,7 +191,10 @@ final class TopTable extends GroupTable {
 
     @Override
     public long bytes() {
-        return keys.bytes() + bytes + (long) Integer.BYTES * (perGroup * size() + rows());
+        return keys.bytes()
+                + bytes
+                + (long) Integer.BYTES * perGroup * size()
+                + (long) (Integer.BYTES + Long.BYTES) * rows();
     }
 
     @Override

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Places one join. The left side is streamed, and is the one that is estimated to be larger. The first of these that is
+ * Places one join. One whose function counts its records gets a stage of one task, which merges both sides.
+ *
+ * <p>The left side is streamed, and is the one that is estimated to be larger. The first of these that is
  * possible is taken:
  *
  * <ol>

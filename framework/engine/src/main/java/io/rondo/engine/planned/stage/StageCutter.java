@@ -31,8 +31,15 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
-        this.layouts = new Layouts(plan, sizes.objectSteps(), sizes.fewerSorts());
+        this.layouts = new Layouts(plan, sizes.batches() ? sizes.objectSteps() : allSteps(plan), sizes.fewerSorts());
         this.results = new PlacedOperator[plan.steps().size()];
+    }
+
+    /** An older client has not looked for functions that can tell a batch from a stream. */
+    private static List<ObjectStep> allSteps(JobPlan plan) {
+        return plan.steps().stream()
+                .map(step -> new ObjectStep(step.id(), false, ""))
+                .toList();
     }
 
     StageGraph cut() {

@@ -2,6 +2,24 @@ package io.rondo.engine.planned.usage;
 
 import static io.rondo.engine.data.batch.Ranges.EQUAL;
 import static io.rondo.engine.data.batch.Ranges.NOT_NULL;
+import static org.objectweb.asm.Opcodes.ARETURN;
+import static org.objectweb.asm.Opcodes.GOTO;
+import static org.objectweb.asm.Opcodes.IFEQ;
+import static org.objectweb.asm.Opcodes.IFGE;
+import static org.objectweb.asm.Opcodes.IFGT;
+import static org.objectweb.asm.Opcodes.IFLE;
+import static org.objectweb.asm.Opcodes.IFLT;
+import static org.objectweb.asm.Opcodes.IFNE;
+import static org.objectweb.asm.Opcodes.IFNONNULL;
+import static org.objectweb.asm.Opcodes.IFNULL;
+import static org.objectweb.asm.Opcodes.IF_ICMPEQ;
+import static org.objectweb.asm.Opcodes.IF_ICMPLE;
+import static org.objectweb.asm.Opcodes.INVOKEDYNAMIC;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.IRETURN;
+import static org.objectweb.asm.Opcodes.MULTIANEWARRAY;
+import static org.objectweb.asm.Opcodes.RET;
+import static org.objectweb.asm.Opcodes.RETURN;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.batch.Ranges;
@@ -21,7 +39,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
@@ -34,7 +51,7 @@ import org.objectweb.asm.tree.analysis.Frame;
  * limits that its branches put on the components. A path that returns false is dropped. One that passes all filters,
  * or comes to anything that is not certain to be harmless, is an alternative with the limits that it has by then.
  */
-public final class FilterRanges implements Opcodes {
+public final class FilterRanges {
     /** Paths multiply, and calls may recur. Each fork or call takes one. */
     private static final int MAX_RUNS = 400;
 

@@ -67,6 +67,11 @@ final class DistinctCount implements Accumulator {
     }
 
     @Override
+    public boolean knowsMemory() {
+        return true;
+    }
+
+    @Override
     public long memory() {
         return OVERHEAD + (sketch == null ? (long) Long.BYTES * hashes.length : OVERHEAD + SKETCH_BYTES);
     }

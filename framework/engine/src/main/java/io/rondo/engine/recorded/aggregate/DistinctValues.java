@@ -142,6 +142,11 @@ final class DistinctValues implements Accumulator {
     }
 
     @Override
+    public boolean knowsMemory() {
+        return true;
+    }
+
+    @Override
     public long memory() {
         return OVERHEAD + entries.length + (long) Long.BYTES * slots.length;
     }

@@ -129,6 +129,11 @@ final class Numbers implements Accumulator {
     }
 
     @Override
+    public boolean knowsMemory() {
+        return true;
+    }
+
+    @Override
     public long memory() {
         return OVERHEAD + Double.BYTES * ((long) BLOCK * fullBlocks.size() + tail.length);
     }

@@ -1,26 +1,33 @@
 package io.rondo.engine.executed.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Aggregates;
 import io.rondo.api.Combiner;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.ValueCodec;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
+import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts.Fold;
 import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Statistics;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import net.jqwik.api.ForAll;
@@ -49,10 +56,7 @@ class FoldSenderTest {
     }
 
     private static String text(Object key) {
-        return (String)
-                (key instanceof EncodedKey it
-                        ? KEYS.decode(Arrays.copyOfRange(it.bytes, it.offset, it.offset + it.length))
-                        : key);
+        return (String) (key instanceof EncodedKey encoded ? encoded.decode() : key);
     }
 
     private static Map<String, Object> merged(List<Row> rows, Combiner<Object> merge) {
@@ -177,6 +181,39 @@ class FoldSenderTest {
             assertEquals(3_000_000, lengths.getSum());
             assertTrue(lengths.getMax() > 5_000 && lengths.getMax() < 30_000, lengths::toString);
         }
+    }
+
+    @Test
+    void aCombinerThatEmitsFailsTheTaskThoughItCatchesTheRefusal() {
+        List<Emitter<Object, Object>> saved = new ArrayList<>();
+        Combiner<Object> emitting = (a, b) -> {
+            assertThrows(RondoException.class, () -> saved.get(0).emit("other", "value"));
+            return a;
+        };
+
+        RondoException refusal = assertThrows(
+                RondoException.class,
+                () -> sent(new Fold(TEXT, TEXT, Columnar.ofValues(emitting, TEXT)), 100_000, out -> {
+                    saved.add(out);
+                    out.emit("key", "first");
+                    out.emit("key", "second");
+                }));
+
+        assertEquals("emitted-within", refusal.code());
+    }
+
+    @Test
+    void aPartialResultWeighsAsMuchAsTheStatesInIt() throws Exception {
+        Aggregation longest =
+                new Statistics(List.of(Aggregates.max((String text) -> text)), Optional.empty()).aggregation();
+        Object partial = longest.start().apply("v".repeat(10_000));
+        Column column = Column.ofObjects(1);
+        column.objects[0] = partial;
+
+        Schema schema = new Schema(List.of(
+                Fold.ofMutable(TEXT, longest.partials(), longest.merge()).values()));
+
+        assertTrue(schema.weigh(new Column[] {column}, 0, 1) > 10_000);
     }
 
     /** An emitter copies key and value before it returns, so a mapper may reuse the objects. */

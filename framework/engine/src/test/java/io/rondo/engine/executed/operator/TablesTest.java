@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,33 @@ class TablesTest {
             assertEquals(spilled, folded(keys, rows, 4000));
             assertEquals(expected.size(), host.groups);
         }
+    }
+
+    @Test
+    void aFewStatesThatGrowByLargePiecesMakeTheReceiverSpill() throws Exception {
+        Layout layout = KEYS.get(0).withValues(String.class);
+        Layouts.Fold fold = new Layouts.Fold(
+                layout.keys(), layout.values(), Columnar.ofValues((a, b) -> (String) a + b, layout.values()));
+        Sent sent = new Sent();
+        for (int task = 0; task < 20; task++) {
+            String value = task == 0 ? "" : "v".repeat(20_000);
+            FoldSender sender = new FoldSender(fold, ROOMY, host, SHUFFLE, sent);
+            feed(
+                    LongStream.range(0, task == 0 ? 2_000 : 10)
+                            .mapToObj(key -> new Row(key, value))
+                            .toList(),
+                    layout,
+                    sender);
+            sender.finish();
+        }
+        List<Row> results = new ArrayList<>();
+
+        sent.giveTo(new FoldReceiver(fold, 1 << 20, host, into(results, layout)));
+
+        assertTrue(host.spills > 0);
+        assertEquals(
+                19 * 10 * 20_000,
+                results.stream().mapToInt(row -> ((String) row.value).length()).sum());
     }
 
     @Test

@@ -60,6 +60,18 @@ class StageGraphTest {
                 .collect(Collectors.joining("; "));
     }
 
+    /** Such a client has not looked for functions that can tell a batch from a stream. */
+    @Test
+    void aSmallJobOfAnOlderClientCallsItsFunctionsInTurn() {
+        record Box(long number) {}
+        StageGraph graph = cut(plan ->
+                read(plan, 1).map(Box::new).filter(box -> box.number() > 0).map(Box::number));
+
+        assertEquals(
+                List.of(),
+                graph.operators().stream().filter(graph.modes()::worksOnBatches).toList());
+    }
+
     @Test
     void keysThatAreTogetherAreNotShuffledAgain() {
         assertEquals(
