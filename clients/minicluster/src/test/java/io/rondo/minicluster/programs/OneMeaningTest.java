@@ -173,6 +173,7 @@ class OneMeaningTest {
         NUMBERING_BEFORE_A_MAPPER(SUM_OF_IDS),
         NUMBERING_IN_A_JOIN(SUM_OF_IDS),
         NUMBERING_IN_A_JOIN_OF_GROUPS(SUM_OF_IDS),
+        NUMBERING_IN_A_JOIN_OF_SORTED_GROUPS(SUM_OF_IDS),
         NUMBERING_IN_A_COGROUP(SUM_OF_IDS),
         NUMBERING_OF_GROUPS(SUM_OF_IDS),
         NUMBERING_OF_AGGREGATES(SUM_OF_IDS),
@@ -252,6 +253,10 @@ class OneMeaningTest {
                     added(rows.join(rows, Row::id, Row::id, (row, same) -> new Hit(++total[0])));
                 case NUMBERING_IN_A_JOIN_OF_GROUPS ->
                     added(rows.groupBy(Row::id).count().join(rows.keyBy(Row::id), (one, row) -> new Hit(++total[0])));
+                case NUMBERING_IN_A_JOIN_OF_SORTED_GROUPS ->
+                    added(rows.groupBy(Row::id)
+                            .mapGroups(group -> 1L)
+                            .leftJoin(rows.keyBy(Row::id), (left, right) -> new Hit(++total[0])));
                 case NUMBERING_IN_A_COGROUP ->
                     added(rows.keyBy(Row::id).cogroup(rows.keyBy(Row::id), (left, right) -> new Hit(++total[0])));
                 case NUMBERING_OF_GROUPS -> added(rows.groupBy(Row::id).mapGroups(group -> new Hit(++total[0])));

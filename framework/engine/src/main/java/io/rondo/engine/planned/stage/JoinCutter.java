@@ -69,7 +69,7 @@ final class JoinCutter {
     }
 
     private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
-        if (sizes.isAlone(step)) {
+        if (ObjectStep.isAlone(step.id(), sizes.objectSteps())) {
             return merge(join, shuffled(join, left), right); // in a new stage, which has one task
         }
         // A new stage can wait for any lookup.
