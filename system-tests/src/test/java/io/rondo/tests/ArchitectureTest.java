@@ -281,8 +281,8 @@ class ArchitectureTest {
     }
 
     /**
-     * ASM's classes are too old for the archive of classes, which then leaves out their subclasses too. Java 17 crashes on an
-     * archived lambda whose outermost class is left out.
+     * ASM's classes are too old for the archive of classes, which then leaves out their subclasses too. Java 17 crashes
+     * on an archived lambda whose outermost class is left out.
      */
     @Test
     void noNestedClassOfASubclassOfAsmHasALambda() {

@@ -24,8 +24,8 @@ public final class Column {
     public boolean[] nulls;
 
     /**
-     * Null unless the column is packed. Then its values are encodings in these bytes, and each of its {@link #numbers} is the
-     * {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a sorted shuffle.
+     * Null unless the column is packed. Then its values are encodings in these bytes, and each of its {@link #numbers}
+     * is the {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a sorted shuffle.
      */
     public ByteOutput packed;
 

@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Holds an attempt's records until they are spilled. Key and value are encoded at the arena's tail, an index entry points to them, and the
- * index is sorted by partition and key when the spill is written. The arena grows as far as memory is granted, since
- * merging spills costs more than gathering records from outside the cache.
+ * Holds an attempt's records until they are spilled. Key and value are encoded at the arena's tail, an index entry
+ * points to them, and the index is sorted by partition and key when the spill is written. The arena grows as far as
+ * memory is granted, since merging spills costs more than gathering records from outside the cache.
  *
  * <p>An entry has three ints: the position of the key, its length, and the length of the value, which follows the key.
  */

@@ -12,8 +12,9 @@ import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
 
 /**
- * Keys that are one string, or {@linkplain Column#packed packed}. They lie in one array, so the table holds no object. A slot is three adjacent
- * longs, so that a search for a key of up to 16 bytes reads one place in memory, and needs no loop over the bytes:
+ * Keys that are one string, or {@linkplain Column#packed packed}. They lie in one array, so the table holds no object.
+ * A slot is three adjacent longs, so that a search for a key of up to 16 bytes reads one place in memory, and needs no
+ * loop over the bytes:
  *
  * <pre>
  * tag     hash:27 length:5 number:32    length is at most 31; numbers count from 1, so a tag of 0 is a free slot

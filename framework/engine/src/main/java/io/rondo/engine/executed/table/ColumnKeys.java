@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Keys that are compared in their columns. A slot has the number of a key plus 1, or 0; collisions go to the next slot, and at most half are used.
- * For one thread.
+ * Keys that are compared in their columns. A slot has the number of a key plus 1, or 0; collisions go to the next slot,
+ * and at most half are used. For one thread.
  *
  * <p>It begins with the quick hash. When a batch passes many more slots than chance explains, the keys collide, and it
  * changes to the thorough one for good. So the slots passed stay in proportion to the rows, whatever the keys.

@@ -3,7 +3,10 @@ package io.rondo.engine.executed.table;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.RowGetter;
 
-/** Gives the states of a fold of longs in new boxes. The JIT compiler removes those, and would keep one that may come from a cache. */
+/**
+ * Gives the states of a fold of longs in new boxes. The JIT compiler removes those, and would keep one that may come
+ * from a cache.
+ */
 final class LongStates extends RowGetter {
     private Column states;
     private long[] numbers;

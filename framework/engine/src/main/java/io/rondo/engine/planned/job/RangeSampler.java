@@ -8,7 +8,10 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.List;
 import java.util.function.Function;
 
-/** Finds the key ranges of sorts before the job runs. That takes the operators of a task, which the planner does not know. */
+/**
+ * Finds the key ranges of sorts before the job runs. That takes the operators of a task, which the planner does not
+ * know.
+ */
 public interface RangeSampler {
     /** Adds the key ranges that can be found now. The others are left to planning tasks. */
     JobSizes withRanges(JobPlan plan, JobSizes sizes, Sources sources, PlanEffects effects);

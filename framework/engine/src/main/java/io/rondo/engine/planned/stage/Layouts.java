@@ -25,8 +25,7 @@ import java.util.function.UnaryOperator;
 /**
  * In which columns the records of a plan's steps lie. A batch holds its objects while further rows are made, so a step
  * passes batches on only if their types are known and immutable. Tables take all other records too, as encodings or as
- * copies. All answers follow from the plan's classes, and are the same in
- * each task.
+ * copies. All answers follow from the plan's classes, and are the same in each task.
  *
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each

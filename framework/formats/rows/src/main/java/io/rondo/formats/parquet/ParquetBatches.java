@@ -66,7 +66,10 @@ final class ParquetBatches implements SliceBatches {
     /** The fields that are selected or tested. */
     private final BitSet used = new BitSet();
 
-    /** By row group, the fields that could make one of its rows bad; null if it is not read, and until the groups are chosen. */
+    /**
+     * By row group, the fields that could make one of its rows bad; null if it is not read, and until the groups are
+     * chosen.
+     */
     private BitSet[] risky;
 
     private Ranges ranges = Ranges.ALL;
