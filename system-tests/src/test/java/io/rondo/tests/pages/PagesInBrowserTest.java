@@ -156,9 +156,9 @@ class PagesInBrowserTest {
         browser.open(site + "/jobs/" + job);
         assertShows("#graph .stage", "read rondo:/customers.csv Sales.java:");
         assertShows("#graph .edge:has(.broadcast)", "map2 gets a broadcast from map: 200 records");
-        assertShows("#graph .skipped", "join (sort-merge)");
+        assertShows("#graph .skipped", "join (hash)");
         assertShows("#graph .lines", "broadcast: each task reads all");
-        assertShows("#graph details", "shuffle from map2: 4 records");
+        assertShows("#graph details", "shuffle from map2: 40 records");
         assertShows("#reduce2 h2", "top → write rondo:/top Sales.java:");
         assertShows("#timeline .legend", "map2 (read rondo:/orders.csv → top, Sales.java:");
         assertGraphFits(5);
