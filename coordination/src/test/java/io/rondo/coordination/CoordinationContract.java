@@ -152,8 +152,12 @@ public abstract class CoordinationContract {
         Term term = only.awaitGranted();
         long raised = other.raiseEpoch(Role.NAMESPACE, 130);
         assertTrue(raised >= 130);
-        only.awaitEnded(term);
-        assertTrue(only.awaitGranted().epoch() > raised);
+        // A large step takes several transactions. A term that begins between two of them must end too.
+        while (term.epoch() < raised) {
+            only.awaitEnded(term);
+            term = only.awaitGranted();
+        }
+        assertTrue(term.epoch() > raised);
         long again = other.raiseEpoch(Role.NAMESPACE, 5);
         assertTrue(only.awaitGranted().epoch() > again);
     }
