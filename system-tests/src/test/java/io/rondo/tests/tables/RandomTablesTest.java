@@ -118,7 +118,9 @@ class RandomTablesTest {
         TableProgram program = RUNNING.get(seed);
         Path plain = outputs.resolve("plain");
         Path batched = outputs.resolve("batched");
-        LocalJobRunner.Result oracle = LocalJobRunner.run(job(seed, plain, true));
+        // The bound counts records, so its step runs as one task. That run cannot tell which file a key belongs in.
+        LocalJobRunner.run(job(seed, outputs.resolve("bounded"), true));
+        LocalJobRunner.Result oracle = LocalJobRunner.run(job(seed, plain, false));
         TestJob job = job(seed, batched, false).setting("rondo.max-attempts", 1);
         assertEquals(own(oracle.counters()), own(cluster.run(job).counters()), "counters");
         for (int number = 0; number < program.outputs().size(); number++) {
