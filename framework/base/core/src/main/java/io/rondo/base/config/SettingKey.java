@@ -136,7 +136,7 @@ public enum SettingKey {
             "rondo.fold-buffer",
             "0",
             SettingRule.SIZE,
-            "Keys that a task folds in memory, taking up to five times as much;"
+            "Keys that a task folds in memory, taking up to eight times as much;"
                     + " 0 for 2m on a cluster, and by the heap without one."),
     REDUCERS(
             "rondo.reducers",
