@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.apache.parquet.CorruptStatistics;
+import org.apache.parquet.format.Type;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /**
@@ -18,13 +20,20 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, byte[] max) {
+    /**
+     * Before version 12, Arrow may miss values or nulls of a dictionary's text (GH-15042, GH-34106, ARROW-12513), and
+     * before 4 it compares decimals as signed bytes (PARQUET-1655).
+     */
+    private static final Pattern OLD_ARROW =
+            Pattern.compile("parquet-cpp version|parquet-cpp-arrow version (\\d|1[01])\\.");
+
     static ChunkStatistics of(Footer footer, Footer.Chunk chunk, SchemaNode column) throws IOException {
         long nulls = -1;
         byte[] min = null;
         byte[] max = null;
         byte[] oldMin = null;
         byte[] oldMax = null;
-        if (chunk.statisticsAt > 0) {
+        if (chunk.statisticsAt > 0 && !isKnownToErr(footer.createdBy, column)) {
             var in = new ThriftReader(footer.bytes, chunk.statisticsAt, footer.bytes.length);
             for (int id = in.field(0); id != END; id = in.field(id)) {
                 switch (id) {
@@ -47,6 +56,14 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
         return new ChunkStatistics(column, chunk.values, nulls, null, null);
     }
 
+    /** Polars may merge the bounds of a decimal's pages as unsigned bytes. */
+    private static boolean isKnownToErr(String writer, SchemaNode column) {
+        return writer != null
+                && column.holdsBytes()
+                && (OLD_ARROW.matcher(writer).lookingAt()
+                        || (column.meaning == Meaning.DECIMAL && writer.startsWith("Polars")));
+    }
+
     /** Whether all values of a column of whole numbers are known to lie in a range, as they are stored. */
     boolean liesWithin(long lowest, long highest) {
         if (min == null || min.length != column.width() || max.length != column.width()) {
@@ -60,11 +77,16 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
         return stored.length == Integer.BYTES ? bytes.getInt() : bytes.getLong();
     }
 
-    /** The older fields take all numbers and bytes as signed, and some writers got bytes wrong (PARQUET-251). */
+    /**
+     * The older fields take all numbers and bytes as signed, and some writers got bytes wrong (PARQUET-251). A NaN at
+     * the start of a page may hide that page from them.
+     */
     private static boolean areOldLimitsRight(Footer footer, SchemaNode column, byte[] min, byte[] max) {
         if (column.holdsBytes()) {
             return Arrays.equals(min, max)
                     && !CorruptStatistics.shouldIgnoreStatistics(footer.createdBy, PrimitiveTypeName.BINARY);
+        } else if (column.physical == Type.FLOAT || column.physical == Type.DOUBLE) {
+            return false;
         }
         return column.meaning != Meaning.UNSIGNED || Arrays.equals(min, max);
     }
