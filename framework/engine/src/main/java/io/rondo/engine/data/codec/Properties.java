@@ -83,10 +83,14 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
     }
 
     private void restore(Object value, Object[] components, int position) {
-        RecordFields.of(owner).ifPresent(fields -> fields.fill(value, components, i -> i == position));
         Object given = components[position];
+        if (cancelsOut(value, all.get(position), given)) {
+            return;
+        }
+        RecordFields.of(owner).ifPresent(fields -> fields.fill(value, components, i -> i == position));
         // An accessor may copy a collection's elements, which need not be equal to their copies.
-        if (!same(given, all.get(position).of(value)) && !(given instanceof Collection || given instanceof Map)) {
+        if (!same(given, all.get(position).of(value))
+                && !(given instanceof Collection || given instanceof Map || given instanceof Optional)) {
             throw new IllegalPlan("The constructor of " + owner.getName() + " changes its component "
                     + all.get(position).name()
                     + " whenever the record is copied or moved, and its accessor or this JVM keeps Rondo from undoing that."
@@ -94,16 +98,30 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         }
     }
 
-    /**
-     * A key loses the scales of its decimals, which a constructor may restore. A vector that is normalised twice may
-     * change in its last digits.
-     */
+    /** Whether an accessor undoes what the constructor does to a number, but for its last digits. */
+    private boolean cancelsOut(Object value, Property part, Object given) {
+        try {
+            return (given instanceof Double || given instanceof Float)
+                    && part.of(value) instanceof Number made
+                    && Math.abs(((Number) given).doubleValue() / made.doubleValue() - 1)
+                            <= ROUNDING_ULPS * (given instanceof Float ? Math.ulp(1f) : Math.ulp(1.0))
+                    && !made.equals(field(part).get(value));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private Field field(Property part) throws NoSuchFieldException {
+        Field field = owner.getDeclaredField(part.name());
+        field.setAccessible(true);
+        return field;
+    }
+
+    /** A key loses the scales of its decimals, which a constructor may restore. */
     private static boolean same(Object one, Object other) {
-        if (one instanceof Double left && other instanceof Double right) {
-            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
-        } else if (one instanceof Float left && other instanceof Float right) {
-            return left.equals(right) || Math.abs(left - right) <= ROUNDING_ULPS * Math.ulp(left);
-        } else if (Objects.equals(one, other)) {
+        if (one instanceof Optional<?> left && other instanceof Optional<?> right) {
+            return same(left.orElse(null), right.orElse(null));
+        } else if (Objects.deepEquals(one, other)) {
             return true;
         } else if (one instanceof List<?> left && other instanceof List<?> right) {
             Iterator<?> rights = right.iterator();
@@ -216,7 +234,10 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
             RecordComponent component = components[i];
             if (!stored.get(i)
                     && (ImmutableTypes.isImmutableType(component.getType())
-                            || List.of(List.class, Set.class, Map.class).contains(component.getType()))) {
+                            || (component.getType().isArray()
+                                    && component.getType().componentType().isPrimitive())
+                            || List.of(List.class, Set.class, Map.class, Optional.class)
+                                    .contains(component.getType()))) {
                 assigned.add(i);
             }
             all.add(new Property(

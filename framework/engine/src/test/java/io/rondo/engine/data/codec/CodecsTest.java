@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -248,6 +249,46 @@ class CodecsTest {
         Nested nested = new Nested(new Taxed("a", 100), List.of());
         assertComesBack(Nested.class, nested);
         assertEquals(nested, Codecs.value(Nested.class).copy(nested));
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Derived(double inverse, double negated, float next, Optional<Long> cents, double[] doubled) {
+        Derived {
+            inverse = 1 / inverse;
+            negated = -negated;
+            next += 1;
+            cents = cents.map(whole -> whole * 100);
+            doubled = Arrays.stream(doubled).map(x -> 2 * x).toArray();
+        }
+
+        List<Object> all() {
+            return List.of(inverse, negated, next, cents, Arrays.toString(doubled));
+        }
+    }
+
+    record Hundredths(double share) {
+        Hundredths {
+            share /= 100;
+        }
+
+        @Override
+        public double share() {
+            return share * 100;
+        }
+    }
+
+    @Test
+    void derivedNumbersOptionalsAndArraysComeBackExactly() {
+        Codec<Derived> codec = Codecs.value(Derived.class);
+        Derived derived = new Derived(0, 0, 1_000_000, Optional.of(1L), new double[] {1});
+        assertEquals(derived.all(), decode(codec, encode(codec, derived)).all());
+        for (int tenths = 0; tenths < 1000; tenths++) {
+            Hundredths percent = new Hundredths(tenths / 10.0);
+            assertEquals(
+                    percent.share(),
+                    Codecs.value(Hundredths.class).copy(percent).share(),
+                    1e-9);
+        }
     }
 
     record Amount(BigDecimal value) {}
