@@ -86,7 +86,7 @@ record AnswerComparison(List<String> sortKeys, int limit) implements Comparison 
         return unmatched.isEmpty();
     }
 
-    private static boolean sameFields(List<String> one, List<String> other) {
+    static boolean sameFields(List<String> one, List<String> other) {
         return IntStream.range(0, one.size()).allMatch(i -> sameField(one.get(i), other.get(i)));
     }
 

@@ -21,7 +21,7 @@ import org.apache.commons.cli.ParseException;
  * @param directory for inputs and results
  * @param scale factor for the sizes of inputs
  * @param only prefixes of the names of systems to run
- * @param queries the numbers of the queries of TPC-H to run
+ * @param queries the numbers of the queries of a suite to run
  * @param baseline another checkout of Rondo, to compare with
  * @param resume whether the runs of earlier commands count, see {@link KeptRuns}
  * @param pages the pages to update; a result goes to the first that has its section, or else to the last
@@ -46,7 +46,7 @@ record BenchmarkOptions(
             .addOption(null, "scale", true, "factor for the sizes of inputs (1)")
             .addOption(
                     null, "only", true, "run only systems whose name starts with this, for example Rondo; repeatable")
-            .addOption(null, "queries", true, "the queries of TPC-H to run, for example 1,6,18 (all)")
+            .addOption(null, "queries", true, "the queries of a suite to run, for example 1,6,18 (all)")
             .addOption(null, "baseline", true, "another checkout of Rondo, which takes part in each row")
             .addOption(
                     null, "resume", false, "count the runs that are kept in the folder, and make only the missing ones")

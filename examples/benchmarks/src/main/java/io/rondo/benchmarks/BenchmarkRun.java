@@ -46,7 +46,7 @@ final class BenchmarkRun {
         }
         for (String name : options.rows()) {
             try {
-                if (TpchTable.SUITES.contains(name)) {
+                if (TpchTable.SUITES.contains(name) || ShapeTable.SUITES.contains(name)) {
                     runSuite(name);
                 } else if (PostgresLoad.NAMES.contains(name)) {
                     try (PostgresLoad server = new PostgresLoad()) {
@@ -80,7 +80,9 @@ final class BenchmarkRun {
         RowRunner.remove(clusterData);
         try (StandingCluster cluster = new StandingCluster(clusterData);
                 StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
-            QuerySuite own = tpch.suite(name, cluster, bucket);
+            QuerySuite own = ShapeTable.SUITES.contains(name)
+                    ? new ShapeTable(options.directory(), systems, options.scale()).suite(name)
+                    : tpch.suite(name, cluster, bucket);
             QuerySuite suite = baseline.map(other -> other.addTo(own)).orElse(own);
             for (int query : options.queries()) {
                 for (BenchmarkRow row : suite.queries().getOrDefault(query, List.of())) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All rows of the benchmark but the suites of {@link TpchTable}. Inputs are generated when their row is requested. */
+/** All rows of the benchmark but the suites of {@link TpchTable} and {@link ShapeTable}. Inputs are generated when their row is requested. */
 final class BenchmarkTable {
     /** In the order of execution. The last one runs only on request, since it needs 40 GB of disk. */
     static final List<String> NAMES = List.of(
@@ -20,6 +20,9 @@ final class BenchmarkTable {
             "tpch-heap",
             "tpch-workers",
             "tpch-bucket",
+            "groupings",
+            "joins",
+            "chores",
             "csv-query",
             "csv-to-parquet",
             "small",

@@ -90,10 +90,15 @@ final class SystemCommands {
     /** A program of this module, with default settings. Its last argument is the output. */
     Contender rondoProgram(String system, Class<?> program, String... arguments) {
         Path output = output(system);
-        // The jar's name contains the version.
-        String command =
-                "\"$0/bin/submit\" --quiet -D rondo.cluster= \"$0\"/.rondo/benchmarks/rondo-benchmarks-*.jar \"$@\"";
-        List<String> words = new ArrayList<>(List.of("bash", "-c", command, root.toString(), program.getName()));
+        // The jar's name contains the version. A baseline replaces the checkout, and runs this jar too.
+        String command = "exec \"$0/bin/submit\" --quiet -D rondo.cluster= \"$1\"/rondo-benchmarks-*.jar \"${@:2}\"";
+        List<String> words = new ArrayList<>(List.of(
+                "bash",
+                "-c",
+                command,
+                root.toString(),
+                root.resolve(".rondo/benchmarks").toString(),
+                program.getName()));
         words.addAll(List.of(arguments));
         words.add(output.toString());
         return new Contender(system, false, words, output);

@@ -205,7 +205,7 @@ final class TpchTable {
         return new BenchmarkRow(
                 name,
                 "Conversion of " + csvSize(tables) + " to Parquet.",
-                new ParquetComparison(directory),
+                new ParquetComparison(directory, List.of()),
                 List.of(
                         systems.rondo("Rondo", "tpch", List.of("convert", tables.toString())),
                         duckDb(
