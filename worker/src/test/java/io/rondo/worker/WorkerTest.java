@@ -109,7 +109,12 @@ class WorkerTest {
     private void writeJobFile(int maps) {
         List<InputSplit> read = splits.subList(0, maps);
         JobSizes sizes = SizeEstimates.of(
-                Plans.define(new Count(), List.of("in", "out")), List.of(read), ReducerCount.of(1), 0, 0, List.of());
+                Plans.define(new Count(), List.of("in", "out")),
+                List.of(read),
+                new ReducerCount(1, 1),
+                0,
+                0,
+                List.of());
         store.put("/job", Wire.of(JobFile.class).encode(new JobFile(read, sizes)));
     }
 

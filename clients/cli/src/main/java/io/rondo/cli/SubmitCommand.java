@@ -232,7 +232,12 @@ public final class SubmitCommand extends Command {
             if (line.hasOption("explain")) {
                 Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
                 JobRequest request = JobRequest.of(
-                        new LoadedProgram(program, loader), words.arguments(), words.files(), job, settings, false);
+                        new LoadedProgram(program, loader),
+                        words.arguments(),
+                        words.files(),
+                        job,
+                        settings,
+                        SaveMode.ERROR_IF_EXISTS);
                 return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }
             Engine opened = new IdleRuns(engine.get());

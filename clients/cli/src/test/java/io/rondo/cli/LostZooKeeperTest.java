@@ -11,6 +11,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.Disk;
@@ -142,9 +143,9 @@ class LostZooKeeperTest {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            false,
+                            SaveMode.ERROR_IF_EXISTS,
                             2 << 20,
-                            ReducerCount.of(1),
+                            new ReducerCount(1, 1),
                             "test"))),
                     status -> {});
             assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));

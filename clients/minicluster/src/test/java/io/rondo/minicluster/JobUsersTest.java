@@ -10,6 +10,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
@@ -75,9 +76,9 @@ class JobUsersTest {
                         List.of(),
                         List.of(),
                         Map.of(),
-                        overwrite,
+                        overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS,
                         64 << 20,
-                        ReducerCount.of(1),
+                        new ReducerCount(1, 1),
                         name)));
                 return jobs.await(job, status -> {});
             }

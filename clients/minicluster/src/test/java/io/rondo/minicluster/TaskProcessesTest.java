@@ -8,6 +8,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.base.config.Settings;
@@ -236,9 +237,9 @@ class TaskProcessesTest {
                     List.of(),
                     List.of(sideFiles),
                     type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : Map.of(), // load could end others
-                    false,
+                    SaveMode.ERROR_IF_EXISTS,
                     2 << 20,
-                    ReducerCount.of(1),
+                    new ReducerCount(1, 1),
                     "test")));
         }
     }

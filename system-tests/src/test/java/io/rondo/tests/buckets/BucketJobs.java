@@ -6,6 +6,7 @@ import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.FileSlice;
@@ -121,7 +122,7 @@ final class BucketJobs {
         Settings settings = Settings.of(Map.of("rondo.run-directory", output.split(",", 2)[0] + "-runs"));
         RunStart start = new RunStart(new RunSites(uri -> storage, settings, Clock.SYSTEM), Runnable::run);
         try (LoadedProgram program = LoadedProgram.load(List.of(), type.getName())) {
-            JobRequest request = JobRequest.of(program, arguments, List.of(), Map.of(), SETTINGS, true);
+            JobRequest request = JobRequest.of(program, arguments, List.of(), Map.of(), SETTINGS, SaveMode.OVERWRITE);
             JobPlanner.PlannedJob job = new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
                     .plan(request, target -> {}, start);
             JobSubmission submission = JobPreparation.submission(request, job, new Artifacts(null, true));

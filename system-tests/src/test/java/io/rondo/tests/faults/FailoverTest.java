@@ -2,6 +2,7 @@ package io.rondo.tests.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
@@ -111,9 +112,9 @@ class FailoverTest {
                                     List.of(),
                                     List.of(),
                                     Map.of(),
-                                    false,
+                                    SaveMode.ERROR_IF_EXISTS,
                                     1 << 20,
-                                    ReducerCount.of(1),
+                                    new ReducerCount(1, 1),
                                     "test")));
         }
     }

@@ -2,6 +2,7 @@ package io.rondo.tests.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.engine.planned.job.JobRequest;
@@ -88,7 +89,8 @@ class KilledGraphsTest {
     private static JobSubmission prepare(FaultCluster cluster, List<String> arguments, Map<String, String> settings) {
         try (LoadedProgram program = LoadedProgram.load(List.of(), RandomGraph.Job.class.getName())) {
             return new JobPreparation(cluster.store, cluster.storages::of, new PathResolution(true))
-                    .prepare(JobRequest.of(program, arguments, List.of(), settings, Settings.of(Map.of()), false));
+                    .prepare(JobRequest.of(
+                            program, arguments, List.of(), settings, Settings.of(Map.of()), SaveMode.ERROR_IF_EXISTS));
         }
     }
 }

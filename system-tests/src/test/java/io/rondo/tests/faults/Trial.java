@@ -1,5 +1,6 @@
 package io.rondo.tests.faults;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -95,9 +96,9 @@ final class Trial implements AutoCloseable {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            false,
+                            SaveMode.ERROR_IF_EXISTS,
                             1 << 10,
-                            ReducerCount.of(PARTS),
+                            new ReducerCount(PARTS, 1),
                             "test"));
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
@@ -191,9 +192,9 @@ class GarbageAfterKillsTest {
                     List.of(),
                     List.of(),
                     Map.of(),
-                    true,
+                    SaveMode.OVERWRITE,
                     64 << 10,
-                    ReducerCount.of(2),
+                    new ReducerCount(2, 1),
                     "test")));
         }
     }

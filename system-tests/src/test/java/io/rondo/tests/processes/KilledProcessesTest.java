@@ -3,6 +3,7 @@ package io.rondo.tests.processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
@@ -102,9 +103,9 @@ class KilledProcessesTest {
                     List.of(),
                     List.of(),
                     Map.of(),
-                    false,
+                    SaveMode.ERROR_IF_EXISTS,
                     2 << 20,
-                    ReducerCount.of(2),
+                    new ReducerCount(2, 1),
                     "test")));
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.authority.Authority;
 import io.rondo.authority.Holder;
 import io.rondo.base.config.Settings;
@@ -302,7 +303,7 @@ final class SecureCluster implements AutoCloseable {
                             List.of(),
                             settings,
                             Settings.of(Map.of("rondo.reducers", "1")),
-                            true));
+                            SaveMode.OVERWRITE));
         }
     }
 

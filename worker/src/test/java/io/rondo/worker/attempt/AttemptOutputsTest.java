@@ -95,7 +95,7 @@ class AttemptOutputsTest {
         JobSubmission submission =
                 new JobSubmission("submission", "name", "user", code, "", "/job", 1, 0, targets, Map.of());
         JobSizes sizes = SizeEstimates.of(
-                plan, List.of(List.of(new InputSplit(0, List.of()))), ReducerCount.of(1), 0, 0, List.of());
+                plan, List.of(List.of(new InputSplit(0, List.of()))), new ReducerCount(1, 1), 0, 0, List.of());
         return new AttemptOutputs(
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
                 StageGraph.of(plan, sizes),

@@ -94,7 +94,8 @@ class FetcherTest {
             this.name = name;
             this.map = new AttemptId("j1-1", StageKind.MAP.stage(), task, attempt);
             Path file = directory.resolve(name + "-" + task + "-" + attempt);
-            DataSettings settings = new DataSettings(1 << 20, directory.resolve("spills"));
+            DataSettings settings =
+                    new DataSettings(1 << 20, directory.resolve("spills"), new WorkerMemory(1 << 20, 1).open());
             try (MapOutputBuilder<String, Long> builder =
                     new MapOutputBuilder<>(shape, settings, file, new AttemptTimer())) {
                 for (long i = 0; i < RECORDS; i++) {
@@ -133,7 +134,10 @@ class FetcherTest {
         assertEquals(maps, sources.size());
         long records = 0;
         try (ReduceInput<String, Long> input = ReduceInput.merge(
-                sources, shape, new DataSettings(1 << 20, directory.resolve("merge")), new AttemptTimer())) {
+                sources,
+                shape,
+                new DataSettings(1 << 20, directory.resolve("merge"), new WorkerMemory(1 << 20, 1).open()),
+                new AttemptTimer())) {
             while (input.nextGroup()) {
                 for (Long value : input.values()) {
                     records += value >= 0 ? 1 : 0;

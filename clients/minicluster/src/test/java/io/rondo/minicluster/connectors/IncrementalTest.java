@@ -390,7 +390,7 @@ class IncrementalTest {
                         List.of(),
                         Map.of(),
                         Settings.of(Map.of()),
-                        false));
+                        SaveMode.ERROR_IF_EXISTS));
                 assertEquals(name, copy());
                 assertEquals(
                         "position-moved",

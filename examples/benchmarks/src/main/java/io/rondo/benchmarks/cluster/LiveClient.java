@@ -1,5 +1,6 @@
 package io.rondo.benchmarks.cluster;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.PeerRole;
@@ -46,7 +47,7 @@ final class LiveClient implements AutoCloseable {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            false,
+                            SaveMode.ERROR_IF_EXISTS,
                             settings.bytes(SettingKey.SPLIT_SIZE),
                             new ReducerCount(0, Runtime.getRuntime().availableProcessors()),
                             System.getProperty("user.name")))),

@@ -41,11 +41,6 @@ public final class Plans {
     }
 
     /** Like {@link #define}, but each step knows its lines in the program. Tasks have no use for them. */
-    public static JobPlan defineWithLines(Program program, List<String> arguments) {
-        return defineWithLines(program, arguments, Map.of());
-    }
-
-    /** The same for a job with settings. */
     public static JobPlan defineWithLines(Program program, List<String> arguments, Map<String, String> settings) {
         return recorded(program, new RecordedArguments(arguments), settings, true);
     }

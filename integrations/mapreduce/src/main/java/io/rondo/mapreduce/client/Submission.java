@@ -207,7 +207,7 @@ final class Submission {
                     List.of(),
                     Map.of(),
                     need.map(reason -> withOriginals(given, reason)).orElse(given),
-                    false);
+                    SaveMode.ERROR_IF_EXISTS);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
             if (ownProcesses || need.isPresent()) {

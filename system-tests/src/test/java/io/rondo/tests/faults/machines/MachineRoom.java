@@ -1,5 +1,6 @@
 package io.rondo.tests.faults.machines;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.PeerRole;
@@ -117,9 +118,9 @@ final class MachineRoom implements AutoCloseable {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            false,
+                            SaveMode.ERROR_IF_EXISTS,
                             splitBytes,
-                            ReducerCount.of(reducers),
+                            new ReducerCount(reducers, 1),
                             "test"));
         }
     }

@@ -9,7 +9,7 @@ import java.math.BigDecimal;
  * ordered by value, and 2.0 and 2.00 are neighbours. In negative numbers everything between the sign and the scale is
  * inverted.
  *
- * @param byValue whether the scale is that of the {@link Decimals#canonical} form, so that 2.0 and 2.00 are equal
+ * @param byValue whether the scale is the {@link Decimals#canonicalScale}, so that 2.0 and 2.00 are equal
  */
 record BigDecimalCodec(boolean byValue) implements Codec<BigDecimal> {
     static final BigDecimalCodec EXACT = new BigDecimalCodec(false);

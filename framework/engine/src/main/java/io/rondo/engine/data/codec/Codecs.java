@@ -32,7 +32,7 @@ public final class Codecs {
 
     /**
      * The codec for keys other than null. Equal keys have equal encodings, which sort as the keys do if the codec is
-     * ordered. Decimals are equal by value, and are read in their {@link Decimals#canonical} form.
+     * ordered. Decimals are equal by value, and are read with their {@link Decimals#canonicalScale}.
      */
     public static <T> Codec<T> key(Class<T> type) {
         return key(DataType.of(type));

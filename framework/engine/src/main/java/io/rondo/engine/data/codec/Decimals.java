@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Decimals in keys, which are equal by value. One form stands for all their scales. */
@@ -15,24 +14,13 @@ public final class Decimals {
 
     private Decimals() {}
 
-    /** The same number without zeros at the end of its fraction, and without an exponent: 10.5, 100, 0. */
-    public static BigDecimal canonical(BigDecimal number) {
-        BigDecimal shortest = number.stripTrailingZeros();
-        return shortest.setScale((int) canonicalScale(shortest.scale()));
-    }
-
-    /** @param shortest the scale of a number without any trailing zeros */
+    /**
+     * The scale of the same number without zeros at the end of its fraction, and without an exponent: 10.5, 100, 0.
+     *
+     * @param shortest the scale of a number without any trailing zeros
+     */
     static long canonicalScale(long shortest) {
         return shortest < -MAX_ZEROS ? shortest : Math.max(shortest, 0);
-    }
-
-    /** Gives keys of a type the form in which they come out of a shuffle. They may be null. For one thread. */
-    public static UnaryOperator<Object> canonicalKeys(DataType type) {
-        if (type.type() == BigDecimal.class) {
-            return key -> key == null ? null : canonical((BigDecimal) key);
-        }
-        Codec<Object> codec = Codecs.shuffleKey(type);
-        return occurIn(type) ? key -> codec.decode(codec.encode(key)) : UnaryOperator.identity();
     }
 
     /** Whether keys of a type are decimals, or may contain some. The type must have a codec for keys. */

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.local;
 
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -38,7 +39,7 @@ public final class LocalJobEngine implements LocalEngine {
                     job.files(),
                     job.settings(),
                     Settings.of(Map.of()),
-                    job.overwrite());
+                    job.overwrite() ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
             JobPlanner planner = new JobPlanner(
                     this::storage, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
             RecordLimit.Use limit = RecordLimits.use(request.settings());

@@ -25,11 +25,6 @@ public record DataSettings(
                 Math.max(MIN_OPEN_SEGMENTS, Math.min(MAX_OPEN_SEGMENTS, memoryBytes / 4 / OPEN_SEGMENT)));
     }
 
-    /** For an attempt that is alone on its worker. */
-    public DataSettings(long memoryBytes, Path scratch) {
-        this(memoryBytes, scratch, new WorkerMemory(memoryBytes, 1).open());
-    }
-
     private static final int MIN_ARENA = 256 << 10;
 
     /** Is sorted within the cache, and touches little fresh memory. */

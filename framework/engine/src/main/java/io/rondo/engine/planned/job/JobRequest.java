@@ -23,24 +23,6 @@ public record JobRequest(
         long splitBytes,
         ReducerCount reducers,
         String user) {
-    /** A request that either overwrites its outputs or needs them not to exist. */
-    public JobRequest(
-            LoadedProgram program,
-            List<Path> jars,
-            List<String> arguments,
-            List<Path> libraries,
-            List<Path> files,
-            Map<String, String> settings,
-            boolean overwrite,
-            long splitBytes,
-            ReducerCount reducers,
-            String user) {
-        this(program, jars, arguments, libraries, files, settings, modeOf(overwrite), splitBytes, reducers, user);
-    }
-
-    private static SaveMode modeOf(boolean overwrite) {
-        return overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS;
-    }
 
     /**
      * A program of this class path, with what {@code bin/submit} would be given for it.
@@ -49,17 +31,6 @@ public record JobRequest(
      *     program's own
      * @param others settings of the engine that {@code given} may override
      */
-    public static JobRequest of(
-            LoadedProgram program,
-            List<String> arguments,
-            List<Path> files,
-            Map<String, String> given,
-            Settings others,
-            boolean overwrite) {
-        return of(program, arguments, files, given, others, modeOf(overwrite));
-    }
-
-    /** The same with any mode. */
     public static JobRequest of(
             LoadedProgram program,
             List<String> arguments,

@@ -20,11 +20,6 @@ public record ReducerCount(int given, int slots) {
 
     private static final int MAX = 10_000;
 
-    /** A fixed number. */
-    public static ReducerCount of(int given) {
-        return new ReducerCount(given, 1);
-    }
-
     /** As {@code rondo.reducers} says, and for as many slots as one worker has that has this machine to itself. */
     public static ReducerCount of(Settings settings) {
         int slots = settings.number(SettingKey.SLOTS);

@@ -65,7 +65,6 @@ class KeysTest {
         Codec<BigDecimal> keys = Codecs.key(BigDecimal.class);
         assertArrayEquals(keys.encode(new BigDecimal(canonical)), keys.encode(number));
         assertEquals(canonical, keys.decode(keys.encode(number)).toString());
-        assertEquals(canonical, Decimals.canonical(number).toString());
         for (Codec<BigDecimal> exact : List.of(Codecs.value(BigDecimal.class), Codecs.exactKey(BigDecimal.class))) {
             assertEquals(number, exact.decode(exact.encode(number)));
         }
@@ -73,8 +72,9 @@ class KeysTest {
 
     @Test
     void decimalsAreFoundAtAnyDepth() {
-        assertEquals(
-                basket("2.5"), Decimals.canonicalKeys(DataType.of(Basket.class)).apply(basket("2.50")));
+        Codec<Basket> keys = Codecs.shuffleKey(DataType.of(Basket.class));
+        assertEquals(basket("2.5"), keys.decode(keys.encode(basket("2.50"))));
+        assertTrue(Decimals.occurIn(DataType.of(Basket.class)));
         assertFalse(Decimals.occurIn(DataType.of(Nothing.class)));
     }
 

@@ -10,6 +10,7 @@ import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.executed.sort.MapOutputBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ class DataPathTest {
         TreeMap<String, Long> expected = new TreeMap<>();
         List<MapOutput> outputs = new ArrayList<>();
         for (int map = 0; map < 1 + random.nextInt(3); map++) {
-            DataSettings settings = new DataSettings(TINY_MEMORY, directory);
+            DataSettings settings = TestSegments.settings(TINY_MEMORY, directory);
             try (MapOutputBuilder<String, Long> builder =
                     new MapOutputBuilder<>(shape, settings, directory.resolve("map-" + map), new AttemptTimer())) {
                 for (int i = random.nextInt(60_000); i > 0; i--) {
@@ -79,8 +80,8 @@ class DataPathTest {
             List<SegmentSource> sources =
                     outputs.stream().map(output -> output.source(wanted)).toList();
             byte[] before = null;
-            try (ReduceInput<String, Long> input =
-                    ReduceInput.merge(sources, shape, new DataSettings(TINY_MEMORY, directory), new AttemptTimer())) {
+            try (ReduceInput<String, Long> input = ReduceInput.merge(
+                    sources, shape, TestSegments.settings(TINY_MEMORY, directory), new AttemptTimer())) {
                 while (input.nextGroup()) {
                     long sum = 0;
                     for (long value : input.values()) {
@@ -104,13 +105,16 @@ class DataPathTest {
         String key = "k".repeat(1 << 20);
         String value = "v".repeat(3 << 20);
         try (MapOutputBuilder<String, String> builder = new MapOutputBuilder<>(
-                shape, new DataSettings(TINY_MEMORY, directory), directory.resolve("map"), new AttemptTimer())) {
+                shape, TestSegments.settings(TINY_MEMORY, directory), directory.resolve("map"), new AttemptTimer())) {
             builder.emit("a", "1");
             builder.emit(key, value);
             builder.emit("z", "2");
             MapOutput output = builder.finish();
             try (ReduceInput<String, String> input = ReduceInput.merge(
-                    List.of(output.source(0)), shape, new DataSettings(TINY_MEMORY, directory), new AttemptTimer())) {
+                    List.of(output.source(0)),
+                    shape,
+                    TestSegments.settings(TINY_MEMORY, directory),
+                    new AttemptTimer())) {
                 assertTrue(input.nextGroup());
                 assertTrue(input.nextGroup());
                 assertEquals(key, input.key());

@@ -64,7 +64,7 @@ class ParallelMergeTest {
             ShuffleShape<String, String> typed = (ShuffleShape<String, String>) shape;
             sources.add(TestSegments.sorted(typed, records));
         }
-        DataSettings settings = new DataSettings(64 << 20, NOWHERE);
+        DataSettings settings = TestSegments.settings(64 << 20, NOWHERE);
         Map<String, String> found = new TreeMap<>();
         try (ParallelMerge merged = ParallelMerge.inGroups(Math.min(groups, segments), sources, () -> shape, settings);
                 MergedRecords<?, ?> records =
@@ -82,7 +82,7 @@ class ParallelMergeTest {
             throw new ArithmeticException("the user's own");
         });
         try (ParallelMerge merged =
-                ParallelMerge.inGroups(2, fourSegments(), failing, new DataSettings(64 << 20, scratch))) {
+                ParallelMerge.inGroups(2, fourSegments(), failing, TestSegments.settings(64 << 20, scratch))) {
             assertEquals(2, merged.sources().size());
             ArithmeticException thrown = assertThrows(ArithmeticException.class, () -> drain(merged));
             assertEquals("the user's own", thrown.getMessage());
@@ -94,8 +94,8 @@ class ParallelMergeTest {
     void aDamagedSegmentFailsTheReaderOfItsGroup() throws IOException {
         List<SegmentSource> sources = new ArrayList<>(fourSegments());
         sources.set(1, TestSegments.source(sources.get(1).length(), InputStream.nullInputStream()));
-        try (ParallelMerge merged =
-                ParallelMerge.inGroups(2, sources, () -> texts(String::concat), new DataSettings(64 << 20, scratch))) {
+        try (ParallelMerge merged = ParallelMerge.inGroups(
+                2, sources, () -> texts(String::concat), TestSegments.settings(64 << 20, scratch))) {
             assertThrows(IOException.class, () -> drain(merged));
         }
     }
@@ -111,8 +111,8 @@ class ParallelMergeTest {
             }
             sources.add(TestSegments.source(TestSegments.segment(pairs)));
         }
-        ParallelMerge merged =
-                ParallelMerge.inGroups(2, sources, () -> texts(String::concat), new DataSettings(64 << 20, scratch));
+        ParallelMerge merged = ParallelMerge.inGroups(
+                2, sources, () -> texts(String::concat), TestSegments.settings(64 << 20, scratch));
         try (InputStream first = merged.sources().get(0).open()) {
             assertEquals(1, first.readNBytes(1).length);
         }
@@ -157,7 +157,7 @@ class ParallelMergeTest {
     private static void drain(ParallelMerge merged) throws IOException {
         ShuffleShape<?, ?> shape = texts(String::concat);
         try (MergedRecords<?, ?> records = MergedRecords.merge(
-                merged.sources(), shape, false, new DataSettings(64 << 20, NOWHERE), new AttemptTimer())) {
+                merged.sources(), shape, false, TestSegments.settings(64 << 20, NOWHERE), new AttemptTimer())) {
             while (records.next()) {
                 records.value();
             }

@@ -30,7 +30,7 @@ class ReduceInputTest {
     Path scratch;
 
     private DataSettings settings() {
-        return new DataSettings(1 << 20, scratch);
+        return TestSegments.settings(1 << 20, scratch);
     }
 
     record Reading(String station, int day) {}

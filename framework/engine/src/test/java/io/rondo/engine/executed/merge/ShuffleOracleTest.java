@@ -78,7 +78,7 @@ class ShuffleOracleTest {
         }
 
         private DataSettings settings() {
-            return new DataSettings(memory, directory.resolve("scratch"));
+            return TestSegments.settings(memory, directory.resolve("scratch"));
         }
 
         /** Runs one map that emits {@code count} records. */

@@ -4,6 +4,8 @@ import io.rondo.api.Combiner;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayInputStream;
@@ -118,6 +120,11 @@ public final class TestSegments {
                 .map(entry -> new Pair(encode(shape.keys(), entry.getKey()), encode(shape.values(), entry.getValue())))
                 .sorted((a, b) -> Arrays.compareUnsigned(a.key(), b.key()))
                 .toList()));
+    }
+
+    /** The settings of an attempt that has a worker's memory to itself. */
+    public static DataSettings settings(long memory, Path scratch) {
+        return new DataSettings(memory, scratch, new WorkerMemory(memory, 1).open());
     }
 
     public static long files(Path directory) throws IOException {

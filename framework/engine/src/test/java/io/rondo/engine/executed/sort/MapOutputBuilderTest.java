@@ -30,7 +30,7 @@ class MapOutputBuilderTest {
     private MapOutputBuilder<String, Long> builder(long memory, Path scratch) {
         return new MapOutputBuilder<>(
                 TestSegments.words(null, 3),
-                new DataSettings(memory, scratch),
+                TestSegments.settings(memory, scratch),
                 directory.resolve("map-output"),
                 new AttemptTimer());
     }
@@ -75,7 +75,7 @@ class MapOutputBuilderTest {
 
     @Test
     void aLargeSplitGetsABufferOfItsSizeIfThatFits() {
-        DataSettings settings = new DataSettings(400 << 20, directory);
+        DataSettings settings = TestSegments.settings(400 << 20, directory);
         assertEquals(settings.largestSortArena(), settings.forSplitOf(64 << 20).largestSortArena());
         assertEquals(136 << 20, settings.forSplitOf(128 << 20).largestSortArena());
         assertEquals(settings.largestSortArena(), settings.forSplitOf(1 << 30).largestSortArena());

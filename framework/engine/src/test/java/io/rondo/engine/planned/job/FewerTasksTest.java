@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.Dataset;
 import io.rondo.api.Input;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFormat;
@@ -89,7 +90,7 @@ class FewerTasksTest {
                 List.of(),
                 Map.of("rondo.batch-threshold", threshold, "rondo.split-size", "8k"),
                 Settings.of(Map.of(SettingKey.SLOTS.key(), "2")),
-                false);
+                SaveMode.ERROR_IF_EXISTS);
         JobPlanner planner =
                 new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
         assertEquals(tasks, planner.explain(request).graph().stages().get(0).tasks());

@@ -60,6 +60,6 @@ class ReducerCountTest {
 
     @Test
     void aNumberFromTheSubmitterIsUsed() {
-        assertEquals(7, ReducerCount.of(7).orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L)))));
+        assertEquals(7, new ReducerCount(7, 1).orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L)))));
     }
 }

@@ -36,7 +36,7 @@ class StageDescriberTest {
     }
 
     private static List<StageSpec> stages(Consumer<Plan> program) {
-        JobPlan plan = Plans.defineWithLines((steps, args) -> program.accept(steps), List.of());
+        JobPlan plan = Plans.defineWithLines((steps, args) -> program.accept(steps), List.of(), Map.of());
         JobSizes sizes = new JobSizes(
                 Collections.nCopies(plan.inputs().size(), 1),
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
@@ -186,7 +186,7 @@ class StageDescriberTest {
         Program program = (plan, args) -> read(plan, "in").distinct().write(Text.table("out"));
         JobPlan ofTask = Plans.define(program, List.of());
         assertTrue(ofTask.steps().stream().allMatch(step -> step.calls().isEmpty()));
-        assertEquals(Plans.defineWithLines(program, List.of()).fingerprint(), ofTask.fingerprint());
+        assertEquals(Plans.defineWithLines(program, List.of(), Map.of()).fingerprint(), ofTask.fingerprint());
     }
 
     @Test
