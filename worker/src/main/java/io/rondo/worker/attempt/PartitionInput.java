@@ -83,7 +83,7 @@ final class PartitionInput implements TaskInput {
     private void feedRecords(List<SegmentSource> sources, Pipeline pipeline) throws Exception {
         attempt.timer().switchTo(AttemptTimer.Work.MERGING);
         try (MergedRecords<Object, Object> input =
-                MergedRecords.merge(sources, shape, task.passesViews(), settings, attempt.timer())) {
+                new MergedRecords<>(sources, shape, task.passesViews(), settings, attempt.timer())) {
             try {
                 while (feedSome(input, pipeline)) {
                     // a method that is called often is compiled much sooner than one long loop

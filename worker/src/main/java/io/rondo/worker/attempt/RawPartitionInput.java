@@ -2,7 +2,7 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.shuffle.RawPartition;
-import io.rondo.engine.executed.merge.MergedBytes;
+import io.rondo.engine.executed.merge.MultiPassMerge;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentCursor;
@@ -16,7 +16,7 @@ final class RawPartitionInput implements TaskInput, RawPartition {
     private final TaskAttempt task;
     private final RunningAttempt attempt;
     private final ReadProgress read;
-    private final MergedBytes merged;
+    private final MultiPassMerge merged;
     private final ByteView key = new ByteView();
     private final ByteView value = new ByteView();
     private long records;
@@ -31,7 +31,7 @@ final class RawPartitionInput implements TaskInput, RawPartition {
         this.attempt = task.attempt();
         DataSettings settings = task.reserveMerge(shuffle);
         this.read = new ReadProgress(shuffles.partition(shuffle));
-        this.merged = new MergedBytes(read.sources(), shuffle.receiving(), settings, attempt.timer());
+        this.merged = new MultiPassMerge(read.sources(), shuffle.receiving(), settings, attempt.timer());
     }
 
     @Override

@@ -80,7 +80,7 @@ final class ShuffleInputs implements AutoCloseable {
     /** Merges segments into groups, which stay open as long as the attempt. */
     <K, V> ReduceInput<K, V> groups(List<SegmentSource> sources, ShuffleShape<K, V> shape, DataSettings settings)
             throws IOException {
-        ReduceInput<K, V> groups = ReduceInput.merge(sources, shape, settings, attempt.timer());
+        ReduceInput<K, V> groups = new ReduceInput<>(sources, shape, settings, attempt.timer());
         opened.add(groups);
         return groups;
     }

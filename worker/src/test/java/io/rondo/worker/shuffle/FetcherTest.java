@@ -133,7 +133,7 @@ class FetcherTest {
         List<SegmentSource> sources = fetcher.fetch(wanted(maps), reports::add, fetched -> {});
         assertEquals(maps, sources.size());
         long records = 0;
-        try (ReduceInput<String, Long> input = ReduceInput.merge(
+        try (ReduceInput<String, Long> input = new ReduceInput<>(
                 sources,
                 shape,
                 new DataSettings(1 << 20, directory.resolve("merge"), new WorkerMemory(1 << 20, 1).open()),

@@ -14,10 +14,8 @@ import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentCursor;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.sort.SortBuffer;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,18 +36,6 @@ public final class LocalShuffle<K, V> {
     private ShuffleShape<K, V> sender;
 
     private SortBuffer<K, V> buffer;
-
-    private record Run(byte[] bytes, MapOutput.Segment segment) implements SegmentSource {
-        @Override
-        public long length() {
-            return segment.length();
-        }
-
-        @Override
-        public InputStream open() {
-            return new ByteArrayInputStream(bytes, (int) segment.offset(), (int) segment.length());
-        }
-    }
 
     public LocalShuffle(ShuffleShape<K, V> shape) {
         this.shape = shape;
@@ -82,7 +68,7 @@ public final class LocalShuffle<K, V> {
             List<MapOutput.Segment> segments = buffer.write(out);
             byte[] bytes = out.toByteArray();
             for (int part = 0; part < runs.size(); part++) {
-                runs.get(part).add(new Run(bytes, segments.get(part)));
+                runs.get(part).add(SegmentSource.inMemory(bytes, segments.get(part)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -94,7 +80,7 @@ public final class LocalShuffle<K, V> {
     /** The groups of a partition, as a task with this shape sees them. */
     <A, B> Groups<A, B> groups(int part, ShuffleShape<A, B> own) throws IOException {
         endRun();
-        return ReduceInput.merge(runs.get(part), own, settings, new AttemptTimer());
+        return new ReduceInput<>(runs.get(part), own, settings, new AttemptTimer());
     }
 
     /** Gives each encoded record to the visitor, partition after partition. */

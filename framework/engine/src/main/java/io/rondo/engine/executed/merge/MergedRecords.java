@@ -21,7 +21,7 @@ import java.util.List;
 public final class MergedRecords<K, V> implements AutoCloseable {
     private final ShuffleShape<K, V> shape;
     private final boolean views;
-    private final MultiPassMerge<K, V> merge;
+    private final MultiPassMerge merge;
     private final Merger merger;
     /** Null without a fold. */
     private final FoldedMerge<K, V> folded;
@@ -36,39 +36,23 @@ public final class MergedRecords<K, V> implements AutoCloseable {
     private long records;
     private long keys;
 
-    private MergedRecords(ShuffleShape<K, V> shape, boolean views, MultiPassMerge<K, V> merge) throws IOException {
-        this.shape = shape;
-        this.views = views;
-        this.merge = merge;
-        this.merger = new Merger(merge.sources(), shape.keys().order());
-        this.folded = shape.fold().isPresent() ? new FoldedMerge<>(shape, merger) : null;
-    }
-
     /**
      * Merges sources, in several passes if there are more than may be open at once.
      *
      * @param views whether {@link #key} and {@link #value} may be views of bytes in place of strings and arrays
      */
-    public static <K, V> MergedRecords<K, V> merge(
+    public MergedRecords(
             List<? extends SegmentSource> sources,
             ShuffleShape<K, V> shape,
             boolean views,
             DataSettings settings,
             AttemptTimer timer)
             throws IOException {
-        AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.MERGING);
-        MultiPassMerge<K, V> merge = MultiPassMerge.of(sources, shape, settings.scratch(), settings.fanIn(), timer);
-        boolean open = false;
-        try {
-            MergedRecords<K, V> merged = new MergedRecords<>(shape, views, merge);
-            timer.switchTo(before);
-            open = true;
-            return merged;
-        } finally {
-            if (!open) {
-                merge.close();
-            }
-        }
+        this.shape = shape;
+        this.views = views;
+        this.merge = new MultiPassMerge(sources, shape, settings, timer);
+        this.merger = merge.open();
+        this.folded = shape.fold().isPresent() ? new FoldedMerge<>(shape, merger) : null;
     }
 
     /**
@@ -136,8 +120,6 @@ public final class MergedRecords<K, V> implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (merge) {
-            merger.close();
-        }
+        merge.close();
     }
 }

@@ -7,7 +7,6 @@ import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.segment.SegmentWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,29 +74,27 @@ public final class ParallelMerge implements AutoCloseable {
         }
         settings.share().need(groups * BlockPipe.MEMORY);
         int fanIn = Math.max(MIN_GROUP, settings.fanIn() / groups);
+        DataSettings ofGroup = new DataSettings(
+                settings.memoryBytes(), settings.scratch(), settings.share(), settings.foldArena(), fanIn);
         DaemonThreads factory = new DaemonThreads("merge-group");
         for (int group = 0; group < groups; group++) {
             int from = group * sources.size() / groups;
             int to = (group + 1) * sources.size() / groups;
             List<SegmentSource> part = List.copyOf(sources.subList(from, to));
             BlockPipe pipe = new BlockPipe();
-            Thread thread = factory.newThread(() -> all.run(part, shape, settings, fanIn, pipe));
+            Thread thread = factory.newThread(() -> all.run(part, shape, ofGroup, pipe));
             all.threads.add(thread);
-            all.merged.add(new Piped(pipe));
+            all.merged.add(new SegmentSource.Opened(SegmentSource.UNKNOWN, pipe::out));
         }
         all.threads.forEach(Thread::start);
         return all;
     }
 
     private void run(
-            List<SegmentSource> part,
-            Callable<ShuffleShape<?, ?>> shape,
-            DataSettings settings,
-            int fanIn,
-            BlockPipe pipe) {
+            List<SegmentSource> part, Callable<ShuffleShape<?, ?>> shape, DataSettings settings, BlockPipe pipe) {
         try {
             try {
-                merge(part, shape.call(), settings, fanIn, pipe);
+                merge(part, shape.call(), settings, pipe);
             } catch (Exception | Error e) {
                 pipe.fail(e);
             }
@@ -106,16 +103,13 @@ public final class ParallelMerge implements AutoCloseable {
         }
     }
 
-    private <K, V> void merge(
-            List<SegmentSource> part, ShuffleShape<K, V> shape, DataSettings settings, int fanIn, BlockPipe pipe)
+    private <K, V> void merge(List<SegmentSource> part, ShuffleShape<K, V> shape, DataSettings settings, BlockPipe pipe)
             throws IOException {
-        try (MultiPassMerge<K, V> merge =
-                        MultiPassMerge.of(part, shape, settings.scratch(), fanIn, new AttemptTimer());
-                Merger merger = new Merger(merge.sources(), shape.keys().order())) {
+        try (MultiPassMerge merge = new MultiPassMerge(part, shape, settings, new AttemptTimer())) {
+            FoldedMerge<K, V> folded = new FoldedMerge<>(shape, merge.open());
             OutputStream out = pipe.in();
             SegmentWriter writer = new SegmentWriter(out);
             writer.begin();
-            FoldedMerge<K, V> folded = new FoldedMerge<>(shape, merger);
             try {
                 new SpillMerge<>(shape).write(folded, writer);
             } catch (RuntimeException | Error e) {
@@ -147,18 +141,6 @@ public final class ParallelMerge implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private record Piped(BlockPipe pipe) implements SegmentSource {
-        @Override
-        public long length() {
-            return UNKNOWN;
-        }
-
-        @Override
-        public InputStream open() {
-            return pipe.out();
         }
     }
 }

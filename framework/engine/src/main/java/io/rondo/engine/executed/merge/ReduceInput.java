@@ -24,7 +24,7 @@ import java.util.NoSuchElementException;
 public final class ReduceInput<K, V> implements Groups<K, V>, AutoCloseable {
     private final ShuffleShape<K, V> shape;
     private final Merger merger;
-    private final MultiPassMerge<K, V> merge;
+    private final MultiPassMerge merge;
     private final AttemptTimer timer;
     private final ByteInput keyInput = new ByteInput();
     private final ByteInput valueInput = new ByteInput();
@@ -48,31 +48,14 @@ public final class ReduceInput<K, V> implements Groups<K, V>, AutoCloseable {
     private long records;
     private IOException failure;
 
-    private ReduceInput(ShuffleShape<K, V> shape, Merger merger, MultiPassMerge<K, V> merge, AttemptTimer timer) {
-        this.timer = timer;
-        this.shape = shape;
-        this.merger = merger;
-        this.merge = merge;
-    }
-
     /** Merges sources, in several passes if there are more than may be open at once; see {@link DataSettings#fanIn}. */
-    public static <K, V> ReduceInput<K, V> merge(
+    public ReduceInput(
             List<? extends SegmentSource> sources, ShuffleShape<K, V> shape, DataSettings settings, AttemptTimer timer)
             throws IOException {
-        AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.MERGING);
-        MultiPassMerge<K, V> merge = MultiPassMerge.of(sources, shape, settings.scratch(), settings.fanIn(), timer);
-        boolean open = false;
-        try {
-            ReduceInput<K, V> input = new ReduceInput<>(
-                    shape, new Merger(merge.sources(), shape.keys().order()), merge, timer);
-            timer.switchTo(before);
-            open = true;
-            return input;
-        } finally {
-            if (!open) {
-                merge.close();
-            }
-        }
+        this.timer = timer;
+        this.shape = shape;
+        this.merge = new MultiPassMerge(sources, shape, settings, timer);
+        this.merger = merge.open();
     }
 
     /** Moves to the next group and skips the remaining values of this one. */
@@ -243,8 +226,6 @@ public final class ReduceInput<K, V> implements Groups<K, V>, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (merge) {
-            merger.close();
-        }
+        merge.close();
     }
 }

@@ -34,11 +34,7 @@ public final class SpillMerge<K, V> {
                     sources.add(spill.source(partition));
                 }
             }
-            writer.begin();
-            try (Merger merger = merger(sources)) {
-                write(merger, writer);
-            }
-            segments.add(writer.end(offset));
+            segments.add(write(sources, writer, offset));
             offset += segments.get(partition).length();
         }
         return segments;
@@ -48,16 +44,26 @@ public final class SpillMerge<K, V> {
         return new Merger(sources, shape.keys().order());
     }
 
-    void write(Merger merger, SegmentWriter writer) throws IOException {
-        if (shape.fold().isEmpty()) {
-            while (merger.next()) {
-                SegmentCursor record = merger.current();
-                writer.write(
-                        record.key, 0, record.keyLength, record.valueBytes(), record.valueOffset, record.valueLength);
+    /** Merges sources into the writer's next segment, which begins at the offset. */
+    MapOutput.Segment write(List<SegmentSource> sources, SegmentWriter writer, long offset) throws IOException {
+        writer.begin();
+        try (Merger merger = merger(sources)) {
+            if (shape.fold().isPresent()) {
+                write(new FoldedMerge<>(shape, merger), writer);
+            } else {
+                while (merger.next()) {
+                    SegmentCursor record = merger.current();
+                    writer.write(
+                            record.key,
+                            0,
+                            record.keyLength,
+                            record.valueBytes(),
+                            record.valueOffset,
+                            record.valueLength);
+                }
             }
-            return;
         }
-        write(new FoldedMerge<>(shape, merger), writer);
+        return writer.end(offset);
     }
 
     void write(FoldedMerge<K, V> folded, SegmentWriter writer) throws IOException {

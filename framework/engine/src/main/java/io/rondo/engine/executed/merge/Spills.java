@@ -5,9 +5,7 @@ import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,22 +41,8 @@ public final class Spills implements AutoCloseable {
 
         SegmentSource source(int partition) {
             MapOutput.Segment segment = segments.get(partition);
-            return memory == null ? SegmentSource.inFile(file, segment) : inMemory(memory, segment);
+            return memory == null ? SegmentSource.inFile(file, segment) : SegmentSource.inMemory(memory, segment);
         }
-    }
-
-    private static SegmentSource inMemory(byte[] bytes, MapOutput.Segment segment) {
-        return new SegmentSource() {
-            @Override
-            public long length() {
-                return segment.length();
-            }
-
-            @Override
-            public InputStream open() {
-                return new ByteArrayInputStream(bytes, (int) segment.offset(), (int) segment.length());
-            }
-        };
     }
 
     /** Writes the segments of one spill. */
@@ -75,11 +59,12 @@ public final class Spills implements AutoCloseable {
             memory.release(bound - kept.length);
             spills.add(new Spill(segments, kept, null));
         } else {
-            spills.add(toFile(writer));
+            spills.add(toFile(scratch, timer, writer));
         }
     }
 
-    private Spill toFile(SpillWriter writer) throws IOException {
+    /** Leaves no file if it fails. */
+    static Spill toFile(Path scratch, AttemptTimer timer, SpillWriter writer) throws IOException {
         Files.createDirectories(scratch);
         Path file = scratch.resolve("run-" + UUID.randomUUID());
         boolean whole = false;
@@ -105,7 +90,7 @@ public final class Spills implements AutoCloseable {
             MergeWindow step = MergeWindow.cheapest(
                     spills.stream().mapToLong(Spill::length).toArray(), most);
             List<Spill> window = List.copyOf(spills.subList(step.from(), step.to()));
-            Spill merged = toFile(out -> merger.merge(window, out));
+            Spill merged = toFile(scratch, timer, out -> merger.merge(window, out));
             spills.subList(step.from(), step.to()).clear();
             spills.add(step.from(), merged);
             for (Spill spill : window) {

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.segment;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -21,16 +22,26 @@ public interface SegmentSource {
 
     /** A segment of a file. */
     static SegmentSource inFile(Path file, MapOutput.Segment segment) {
-        return new SegmentSource() {
-            @Override
-            public long length() {
-                return segment.length();
-            }
+        return new Opened(segment.length(), () -> new FileSegmentStream(file, segment.offset(), segment.length()));
+    }
 
-            @Override
-            public InputStream open() throws IOException {
-                return new FileSegmentStream(file, segment.offset(), segment.length());
-            }
-        };
+    /** A segment of an array. */
+    static SegmentSource inMemory(byte[] bytes, MapOutput.Segment segment) {
+        return new Opened(
+                segment.length(),
+                () -> new ByteArrayInputStream(bytes, (int) segment.offset(), (int) segment.length()));
+    }
+
+    /** Gives a segment's bytes. */
+    interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    /** A source that a function opens. */
+    record Opened(long length, Opener opener) implements SegmentSource {
+        @Override
+        public InputStream open() throws IOException {
+            return opener.open();
+        }
     }
 }

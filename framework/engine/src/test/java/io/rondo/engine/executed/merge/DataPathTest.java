@@ -80,7 +80,7 @@ class DataPathTest {
             List<SegmentSource> sources =
                     outputs.stream().map(output -> output.source(wanted)).toList();
             byte[] before = null;
-            try (ReduceInput<String, Long> input = ReduceInput.merge(
+            try (ReduceInput<String, Long> input = new ReduceInput<>(
                     sources, shape, TestSegments.settings(TINY_MEMORY, directory), new AttemptTimer())) {
                 while (input.nextGroup()) {
                     long sum = 0;
@@ -110,7 +110,7 @@ class DataPathTest {
             builder.emit(key, value);
             builder.emit("z", "2");
             MapOutput output = builder.finish();
-            try (ReduceInput<String, String> input = ReduceInput.merge(
+            try (ReduceInput<String, String> input = new ReduceInput<>(
                     List.of(output.source(0)),
                     shape,
                     TestSegments.settings(TINY_MEMORY, directory),

@@ -152,7 +152,7 @@ class OwnOrderTest {
                 .map(map -> SegmentSource.inFile(map.file(), map.segments().get(partition)))
                 .toList();
         List<Integer> numbers = new ArrayList<>();
-        try (MergedBytes merged = new MergedBytes(sources, shape, settings(), timer)) {
+        try (MultiPassMerge merged = new MultiPassMerge(sources, shape, settings(), timer)) {
             for (SegmentCursor record; (record = merged.next()) != null; ) {
                 int number = ByteBuffer.wrap(record.valueBytes()).getInt(record.valueOffset);
                 assertTrue(Arrays.equals(sent.get(number).key, Arrays.copyOf(record.key, record.keyLength)));

@@ -68,7 +68,7 @@ class ParallelMergeTest {
         Map<String, String> found = new TreeMap<>();
         try (ParallelMerge merged = ParallelMerge.inGroups(Math.min(groups, segments), sources, () -> shape, settings);
                 MergedRecords<?, ?> records =
-                        MergedRecords.merge(merged.sources(), shape, false, settings, new AttemptTimer())) {
+                        new MergedRecords<>(merged.sources(), shape, false, settings, new AttemptTimer())) {
             while (records.next()) {
                 found.put((String) records.key(), (String) records.value());
             }
@@ -156,7 +156,7 @@ class ParallelMergeTest {
 
     private static void drain(ParallelMerge merged) throws IOException {
         ShuffleShape<?, ?> shape = texts(String::concat);
-        try (MergedRecords<?, ?> records = MergedRecords.merge(
+        try (MergedRecords<?, ?> records = new MergedRecords<>(
                 merged.sources(), shape, false, TestSegments.settings(64 << 20, NOWHERE), new AttemptTimer())) {
             while (records.next()) {
                 records.value();

@@ -55,7 +55,7 @@ class ReduceInputTest {
     void theKeyOfAGroupStaysThatOfItsFirstRecord() throws IOException {
         ShuffleShape<Reading, Long> shape = readings(Optional.empty());
         try (ReduceInput<Reading, Long> input =
-                ReduceInput.merge(twoStations(shape), shape, settings(), new AttemptTimer())) {
+                new ReduceInput<>(twoStations(shape), shape, settings(), new AttemptTimer())) {
             assertTrue(input.nextGroup());
             assertEquals(List.of(10L, 11L, 20L), all(input.values()));
             assertEquals(new Reading("a", 1), input.key());
@@ -70,7 +70,7 @@ class ReduceInputTest {
     void aCombinerFoldsValuesOfEqualKeysNotOfAWholeGroup() throws IOException {
         ShuffleShape<Reading, Long> shape = readings(Optional.of(Long::sum));
         try (ReduceInput<Reading, Long> input =
-                ReduceInput.merge(twoStations(shape), shape, settings(), new AttemptTimer())) {
+                new ReduceInput<>(twoStations(shape), shape, settings(), new AttemptTimer())) {
             assertTrue(input.nextGroup());
             assertEquals(List.of(21L, 20L), all(input.values()));
             assertTrue(input.nextGroup());
@@ -83,7 +83,7 @@ class ReduceInputTest {
     void iteratingOverAGroupTwiceIsRefused() throws IOException {
         ShuffleShape<Reading, Long> shape = readings(Optional.empty());
         try (ReduceInput<Reading, Long> input =
-                ReduceInput.merge(twoStations(shape), shape, settings(), new AttemptTimer())) {
+                new ReduceInput<>(twoStations(shape), shape, settings(), new AttemptTimer())) {
             assertTrue(input.nextGroup());
             Iterable<Long> values = input.values();
             Iterator<Long> first = values.iterator();
@@ -101,7 +101,7 @@ class ReduceInputTest {
             sources.add(TestSegments.sorted(shape, Map.of("word", number, "x" + number, number)));
             expected.add(number);
         }
-        try (ReduceInput<String, Long> input = ReduceInput.merge(sources, shape, settings(), new AttemptTimer())) {
+        try (ReduceInput<String, Long> input = new ReduceInput<>(sources, shape, settings(), new AttemptTimer())) {
             assertTrue(input.nextGroup());
             assertEquals(expected, all(input.values()));
             int others = 0;
@@ -127,7 +127,7 @@ class ReduceInputTest {
                 },
                 1);
         assertThrows(
-                ArithmeticException.class, () -> ReduceInput.merge(sources, failing, settings(), new AttemptTimer()));
+                ArithmeticException.class, () -> new ReduceInput<>(sources, failing, settings(), new AttemptTimer()));
         assertEquals(0, filesIfAny());
     }
 
@@ -139,7 +139,7 @@ class ReduceInputTest {
             SegmentSource sound = TestSegments.sorted(shape, Map.of("a" + number, number));
             sources.add(number % 20 < 19 ? sound : TestSegments.source(sound.length(), InputStream.nullInputStream()));
         }
-        assertThrows(IOException.class, () -> ReduceInput.merge(sources, shape, settings(), new AttemptTimer()));
+        assertThrows(IOException.class, () -> new ReduceInput<>(sources, shape, settings(), new AttemptTimer()));
         assertEquals(0, filesIfAny());
     }
 
@@ -151,7 +151,7 @@ class ReduceInputTest {
         byte[] segment = TestSegments.segment(Collections.nCopies(50_000, new TestSegments.Pair(key, new byte[] {2})));
         segment[segment.length - 30] ^= 1;
         try (ReduceInput<String, Long> input =
-                ReduceInput.merge(List.of(TestSegments.source(segment)), shape, settings(), new AttemptTimer())) {
+                new ReduceInput<>(List.of(TestSegments.source(segment)), shape, settings(), new AttemptTimer())) {
             assertTrue(input.nextGroup());
             input.check();
             assertThrows(UncheckedIOException.class, () -> all(input.values()));

@@ -130,7 +130,7 @@ class ShuffleOracleTest {
                 for (boolean views : new boolean[] {false, true}) {
                     List<String> found = new ArrayList<>();
                     try (MergedRecords<K, V> records =
-                            MergedRecords.merge(sources(partition), shape, views, settings(), new AttemptTimer())) {
+                            new MergedRecords<>(sources(partition), shape, views, settings(), new AttemptTimer())) {
                         while (records.next()) {
                             found.add(records.key() + " " + records.value());
                         }
@@ -148,7 +148,7 @@ class ShuffleOracleTest {
         private List<Group<K, V>> groups(int partition) throws IOException {
             List<Group<K, V>> groups = new ArrayList<>();
             try (ReduceInput<K, V> input =
-                    ReduceInput.merge(sources(partition), shape, settings(), new AttemptTimer())) {
+                    new ReduceInput<>(sources(partition), shape, settings(), new AttemptTimer())) {
                 while (input.nextGroup()) {
                     groups.add(new Group<>(input.key(), all(input.values())));
                 }
