@@ -18,7 +18,9 @@ public interface Codec<T> {
     /** Reads from the input's position to its limit. */
     T read(ByteInput in);
 
-    boolean ordered();
+    default boolean ordered() {
+        return false;
+    }
 
     /**
      * The order in which a shuffle sorts and merges encoded keys, if it is not that of their bytes. Keys that have one

@@ -46,7 +46,7 @@ public final class Codecs {
     /** The codec for the keys of groups, joins and lookups: that of {@link #key}, and null, which sorts first. */
     public static <T> Codec<T> shuffleKey(DataType type) {
         Codec<T> codec = key(type);
-        return codec instanceof NothingCodec ? codec : new NullKeyCodec<>(codec);
+        return type.type() == Void.class ? codec : new NullKeyCodec<>(codec);
     }
 
     /** Like {@link #key}, but each key is read as it was written, so decimals of different scales differ. */
@@ -70,7 +70,7 @@ public final class Codecs {
             return bytes.nullable();
         }
         if (codec.fixedLength() == 0) {
-            return codec instanceof NothingCodec ? codec : new NullFirstCodec<>(codec);
+            return type.type() == Void.class ? codec : new NullFirstCodec<>(codec);
         }
         return new NullableCodec<>(codec);
     }

@@ -93,11 +93,6 @@ final class CollectionCodec<T> implements Codec<T> {
     }
 
     @Override
-    public boolean ordered() {
-        return false;
-    }
-
-    @Override
     public String name() {
         return name;
     }

@@ -35,11 +35,6 @@ public final class LongValueCodec implements Codec<Long> {
     }
 
     @Override
-    public boolean ordered() {
-        return false;
-    }
-
-    @Override
     public String name() {
         return "long-value";
     }

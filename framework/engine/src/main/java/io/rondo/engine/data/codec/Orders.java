@@ -2,7 +2,6 @@ package io.rondo.engine.data.codec;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
-import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -47,28 +46,6 @@ public final class Orders {
 
     private record Reversed<T>(@Descending T value) {}
 
-    private record ReversedCodec(Codec<Reversed<Object>> codec) implements Codec<Object> {
-        @Override
-        public void write(Object value, ByteOutput out) {
-            codec.write(new Reversed<>(value), out);
-        }
-
-        @Override
-        public Object read(ByteInput in) {
-            return codec.read(in).value;
-        }
-
-        @Override
-        public boolean ordered() {
-            return codec.ordered();
-        }
-
-        @Override
-        public String name() {
-            return codec.name();
-        }
-    }
-
     private Orders() {}
 
     /**
@@ -87,7 +64,12 @@ public final class Orders {
 
     /** The codec whose bytes have the opposite order, with null last. */
     public static Codec<Object> reversed(DataType type) {
-        return new ReversedCodec(Codecs.key(new DataType(Reversed.class, List.of(type))));
+        Codec<Reversed<Object>> codec = Codecs.key(new DataType(Reversed.class, List.of(type)));
+        return new FunctionCodec<>(
+                codec.name(),
+                codec.ordered(),
+                (value, out) -> codec.write(new Reversed<>(value), out),
+                in -> codec.read(in).value);
     }
 
     /** Compares as {@link #codec} sorts. It encodes no common type, and no record of such types. For one thread. */

@@ -7,8 +7,9 @@ public record Pair(Object key, Object value) {
     /** The codec of pairs. Not ordered. */
     public static Codec<Object> codec(Codec<Object> keys, Codec<Object> values) {
         Delimited<Object> delimited = new Delimited<>(keys);
-        return new ValueCodec<>(
+        return new FunctionCodec<>(
                 "pair(" + keys.name() + "," + values.name() + ")",
+                false,
                 (pair, out) -> {
                     delimited.write(((Pair) pair).key, out);
                     values.write(((Pair) pair).value, out);

@@ -72,11 +72,6 @@ final class RecordValueCodec<T> implements Codec<T> {
     }
 
     @Override
-    public boolean ordered() {
-        return false;
-    }
-
-    @Override
     public String name() {
         return name;
     }

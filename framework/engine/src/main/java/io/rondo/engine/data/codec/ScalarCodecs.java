@@ -1,6 +1,8 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DayOfWeek;
@@ -51,8 +53,10 @@ final class ScalarCodecs {
         codecs.put(String.class, BytesCodec.STRING);
         codecs.put(byte[].class, BytesCodec.BYTES);
         codecs.put(ByteView.class, BytesCodec.VIEW);
-        codecs.put(Void.class, new NothingCodec());
-        codecs.put(BigInteger.class, new BigIntegerCodec());
+        codecs.put(Void.class, new SingletonCodec<Void>("void", null));
+        codecs.put(
+                BigInteger.class,
+                new FunctionCodec<>("big-integer", true, ScalarCodecs::writeBig, ScalarCodecs::readBig));
         codecs.put(BigDecimal.class, BigDecimalCodec.EXACT);
         codecs.put(
                 UUID.class,
@@ -157,12 +161,51 @@ final class ScalarCodecs {
                         },
                         n -> OffsetTime.of(
                                 LocalTime.ofNanoOfDay(n[0] + n[1] * NANOS), ZoneOffset.ofTotalSeconds((int) n[1]))));
-        codecs.put(ZoneId.class, new TextCodec<>("zone", false, ZoneId::getId, ZoneId::of));
-        codecs.put(ZonedDateTime.class, new ZonedDateTimeCodec());
+        codecs.put(ZoneId.class, new FunctionCodec<>("zone", false, ScalarCodecs::writeZone, ScalarCodecs::readZone));
+        codecs.put(
+                ZonedDateTime.class,
+                new FunctionCodec<>("zoned-date-time", true, ScalarCodecs::writeZoned, ScalarCodecs::readZoned));
     }
 
     /** @param numbers seconds since 1970, nanoseconds, and the offset in seconds */
-    static LocalDateTime local(long... numbers) {
+    private static LocalDateTime local(long... numbers) {
         return LocalDateTime.ofEpochSecond(numbers[0], (int) numbers[1], ZoneOffset.ofTotalSeconds((int) numbers[2]));
+    }
+
+    /** Encodes the number of bytes, negated for a negative number, and then the bytes: two's complement, big-endian. */
+    private static void writeBig(BigInteger value, ByteOutput out) {
+        byte[] bytes = value.toByteArray();
+        LONG.write((long) (value.signum() < 0 ? -bytes.length : bytes.length), out);
+        out.write(bytes, 0, bytes.length);
+    }
+
+    private static BigInteger readBig(ByteInput in) {
+        int length = (int) Math.abs(LONG.read(in));
+        in.position += length;
+        return new BigInteger(in.bytes, in.position - length, length);
+    }
+
+    private static void writeZone(ZoneId zone, ByteOutput out) {
+        BytesCodec.STRING.write(zone.getId(), out);
+    }
+
+    private static ZoneId readZone(ByteInput in) {
+        return ZoneId.of(BytesCodec.STRING.read(in));
+    }
+
+    /** Encodes the instant, the offset and the name of the zone. */
+    private static void writeZoned(ZonedDateTime value, ByteOutput out) {
+        LONG.write(value.toEpochSecond(), out);
+        LONG.write((long) value.getNano(), out);
+        LONG.write((long) value.getOffset().getTotalSeconds(), out);
+        writeZone(value.getZone(), out);
+    }
+
+    private static ZonedDateTime readZoned(ByteInput in) {
+        long seconds = LONG.read(in);
+        long nanos = LONG.read(in);
+        long offset = LONG.read(in);
+        return ZonedDateTime.ofInstant(
+                local(seconds, nanos, offset), ZoneOffset.ofTotalSeconds((int) offset), readZone(in));
     }
 }

@@ -42,9 +42,4 @@ record SealedCodec<T>(String name, List<Class<?>> types, List<Codec<Object>> cod
     public T copy(T value) {
         return (T) codecs.get(indexOf(value)).copy(value);
     }
-
-    @Override
-    public boolean ordered() {
-        return false;
-    }
 }

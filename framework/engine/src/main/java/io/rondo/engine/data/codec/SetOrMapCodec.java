@@ -212,11 +212,6 @@ final class SetOrMapCodec implements Codec<Object> {
     }
 
     @Override
-    public boolean ordered() {
-        return false;
-    }
-
-    @Override
     public String name() {
         return type.toString();
     }

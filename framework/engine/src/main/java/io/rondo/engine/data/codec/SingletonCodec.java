@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The codec of a Kotlin {@code object} or a Scala {@code case object}, which is the only one of its class. Programs
- * compare it by identity, so reading must not make a second one.
+ * compare it by identity, so reading must not make a second one. It also serves {@code Void}, whose only value is null.
  */
 record SingletonCodec<T>(String name, T instance) implements Codec<T> {
     /** Empty if the class is no such object. */

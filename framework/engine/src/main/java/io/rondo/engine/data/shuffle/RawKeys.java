@@ -27,11 +27,6 @@ public record RawKeys(Supplier<Optional<EncodedOrder>> orders) implements Codec<
     }
 
     @Override
-    public boolean ordered() {
-        return false;
-    }
-
-    @Override
     public Optional<EncodedOrder> order() {
         return orders.get();
     }

@@ -2,7 +2,7 @@ package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.shuffle.TableHash;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -49,8 +49,9 @@ final class DistinctValues implements Accumulator {
                     return new DistinctValues(Arrays.copyOf(entry.bytes, entry.position), 1);
                 },
                 (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right),
-                new ValueCodec<>(
+                new FunctionCodec<>(
                         "set of " + values.name(),
+                        false,
                         (state, out) -> ((DistinctValues) state).write(out),
                         DistinctValues::read),
                 Optional.empty(),

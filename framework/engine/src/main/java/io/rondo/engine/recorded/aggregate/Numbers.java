@@ -2,7 +2,7 @@ package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ final class Numbers implements Accumulator {
         return new Statistic(
                 one -> new Numbers(((Number) one).doubleValue()),
                 (left, right) -> ((Numbers) left).addAll((Numbers) right),
-                new ValueCodec<>("numbers", (state, out) -> ((Numbers) state).write(out), Numbers::read),
+                new FunctionCodec<>("numbers", false, (state, out) -> ((Numbers) state).write(out), Numbers::read),
                 Optional.empty(),
                 state -> ((Numbers) state).at(fraction),
                 null,

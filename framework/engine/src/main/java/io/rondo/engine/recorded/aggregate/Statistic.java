@@ -7,9 +7,9 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
-import io.rondo.engine.data.codec.ValueCodec;
 import io.rondo.engine.data.loop.Shape;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -169,7 +169,8 @@ record Statistic(
         return new Statistic(
                 one -> DistinctCount.of(values.encode(one)),
                 (left, right) -> ((DistinctCount) left).merge((DistinctCount) right),
-                new ValueCodec<>("hashes", (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
+                new FunctionCodec<>(
+                        "hashes", false, (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
                 Optional.empty(),
                 state -> ((DistinctCount) state).estimate(),
                 0L,

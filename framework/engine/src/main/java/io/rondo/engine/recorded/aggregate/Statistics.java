@@ -5,7 +5,7 @@ import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Delimited;
-import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
@@ -106,7 +106,7 @@ public final class Statistics {
         return new Aggregation(
                 this::start,
                 this::merge,
-                new ValueCodec<>(name, this::write, this::read),
+                new FunctionCodec<>(name, false, this::write, this::read),
                 (key, row, out) -> out.emit(key, finish(key, ((Row) row).states)),
                 columnar(Column::statistic),
                 columnar(Column::inChunks),

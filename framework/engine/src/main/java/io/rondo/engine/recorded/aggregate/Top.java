@@ -10,8 +10,8 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Delimited;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.codec.Orders;
-import io.rondo.engine.data.codec.ValueCodec;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -158,7 +158,7 @@ public final class Top {
 
     /** Encodes partial results. A heap is written as it lies, so neither writing nor reading has to sort it. */
     public Codec<Object> partials() {
-        return new ValueCodec<>(name, this::write, this::read);
+        return new FunctionCodec<>(name, false, this::write, this::read);
     }
 
     private void write(Object partial, ByteOutput out) {

@@ -1,6 +1,7 @@
 package io.rondo.engine.recorded.reject;
 
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
@@ -17,15 +18,16 @@ public final class RejectCodecs {
     private RejectCodecs() {}
 
     public static Codec<Object> places() {
-        return new Places();
+        Places places = new Places();
+        return new FunctionCodec<>("place of a reject", true, places::write, places::read);
     }
 
     public static Codec<Object> entries() {
-        return new Entries();
+        return new FunctionCodec<>("reject", false, Entries::write, Entries::read);
     }
 
     /** The file's name, a zero, and the numbers. None is negative, so their big-endian bytes sort as they do. */
-    private static final class Places implements Codec<Object> {
+    private static final class Places {
         private static final int NUMBERS = 2 * Long.BYTES + Integer.BYTES;
 
         /** The last file, and its bytes up to the zero. */
@@ -33,8 +35,7 @@ public final class RejectCodecs {
 
         private byte[] name = {0};
 
-        @Override
-        public void write(Object value, ByteOutput out) {
+        void write(Object value, ByteOutput out) {
             Place place = (Place) value;
             if (!place.file().equals(file)) {
                 remember(place.file());
@@ -55,8 +56,7 @@ public final class RejectCodecs {
             name = Arrays.copyOf(bytes.bytes, bytes.position);
         }
 
-        @Override
-        public Object read(ByteInput in) {
+        Object read(ByteInput in) {
             int numbersAt = in.limit - NUMBERS;
             if (!Arrays.equals(in.bytes, in.position, numbersAt, name, 0, name.length)) {
                 remember(Utf8.decode(in.bytes, in.position, numbersAt - 1 - in.position));
@@ -65,24 +65,13 @@ public final class RejectCodecs {
             ByteBuffer numbers = ByteBuffer.wrap(in.bytes, numbersAt, NUMBERS);
             return new Place(file, numbers.getLong(), numbers.getLong(), numbers.getInt());
         }
-
-        @Override
-        public boolean ordered() {
-            return true;
-        }
-
-        @Override
-        public String name() {
-            return "place of a reject";
-        }
     }
 
     /** The count, and for each entry its numbers, and each text after its length plus one; null has 0. */
-    private static final class Entries implements Codec<Object> {
+    private static final class Entries {
         private static final int NUMBERS = 2 * Long.BYTES;
 
-        @Override
-        public void write(Object value, ByteOutput out) {
+        static void write(Object value, ByteOutput out) {
             List<?> entries = (List<?>) value;
             out.writeLength(entries.size());
             ByteBuffer numbers = ByteBuffer.allocate(NUMBERS);
@@ -121,8 +110,7 @@ public final class RejectCodecs {
             return Arrays.copyOf(exact.bytes, exact.position);
         }
 
-        @Override
-        public Object read(ByteInput in) {
+        static Object read(ByteInput in) {
             Entry[] entries = new Entry[in.readLength()];
             ByteBuffer numbers = ByteBuffer.wrap(in.bytes);
             for (int i = 0; i < entries.length; i++) {
@@ -141,16 +129,6 @@ public final class RejectCodecs {
             }
             in.position += length;
             return Utf8.decode(in.bytes, in.position - length, length);
-        }
-
-        @Override
-        public boolean ordered() {
-            return false;
-        }
-
-        @Override
-        public String name() {
-            return "reject";
         }
     }
 }

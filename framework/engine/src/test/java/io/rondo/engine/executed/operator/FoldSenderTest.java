@@ -13,7 +13,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.ValueCodec;
+import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.Schema;
@@ -135,7 +135,7 @@ class FoldSenderTest {
     /** In a job Kryo would encode a {@link Total}, but its module builds on this one. */
     private static Codec<Object> totals() {
         Codec<Long> sums = Codecs.value(Long.class);
-        return new ValueCodec<>("total", (total, out) -> sums.write(((Total) total).sum, out), in -> {
+        return new FunctionCodec<>("total", false, (total, out) -> sums.write(((Total) total).sum, out), in -> {
             Total total = new Total();
             total.sum = sums.read(in);
             return total;

@@ -5,8 +5,9 @@ import io.rondo.plan.bytes.ByteOutput;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** A codec without an order, made of two functions. */
-public record ValueCodec<T>(String name, BiConsumer<T, ByteOutput> writer, Function<ByteInput, T> reader)
+/** A codec that is made of two functions. */
+public record FunctionCodec<T>(
+        String name, boolean ordered, BiConsumer<T, ByteOutput> writer, Function<ByteInput, T> reader)
         implements Codec<T> {
     @Override
     public void write(T value, ByteOutput out) {
@@ -16,10 +17,5 @@ public record ValueCodec<T>(String name, BiConsumer<T, ByteOutput> writer, Funct
     @Override
     public T read(ByteInput in) {
         return reader.apply(in);
-    }
-
-    @Override
-    public boolean ordered() {
-        return false;
     }
 }
