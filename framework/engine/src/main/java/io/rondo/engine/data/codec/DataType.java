@@ -1,6 +1,7 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.IllegalPlan;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -18,19 +19,8 @@ import java.util.stream.Collectors;
  * @param arguments empty if the class has no type parameters or the program does not name them
  */
 public record DataType(Class<?> type, List<DataType> arguments) {
-    private static final Map<Class<?>, Class<?>> BOXED = Map.of(
-            boolean.class, Boolean.class,
-            byte.class, Byte.class,
-            char.class, Character.class,
-            double.class, Double.class,
-            float.class, Float.class,
-            int.class, Integer.class,
-            long.class, Long.class,
-            short.class, Short.class,
-            void.class, Void.class);
-
     public DataType {
-        type = BOXED.getOrDefault(type, type);
+        type = type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
         arguments = List.copyOf(arguments);
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.merge;
 
+import io.rondo.engine.executed.segment.RefilledStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -86,38 +87,21 @@ final class BlockPipe {
 
     /** The reading thread's end. */
     InputStream out() {
-        return new InputStream() {
-            private Block block = new Block(new byte[0], 0, null);
-            private int at;
+        return new RefilledStream() {
             private boolean ended;
 
             @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-            }
-
-            @Override
-            public int read(byte[] target, int offset, int length) throws IOException {
-                if (at == block.length() && !next()) {
-                    return -1;
-                }
-                int count = Math.min(length, block.length() - at);
-                System.arraycopy(block.bytes(), at, target, offset, count);
-                at += count;
-                return count;
-            }
-
-            private boolean next() throws IOException {
+            protected boolean refill() throws IOException {
                 if (ended) {
                     return false;
                 }
+                Block block;
                 try {
                     block = blocks.take();
                 } catch (InterruptedException e) {
                     throw interrupted(e);
                 }
-                at = 0;
+                refilled(block.bytes(), 0, block.length());
                 ended = block.length() == 0;
                 if (block.failure() != null) {
                     rethrow(block.failure());

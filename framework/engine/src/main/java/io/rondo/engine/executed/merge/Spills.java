@@ -5,12 +5,12 @@ import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -124,37 +124,15 @@ public final class Spills implements AutoCloseable {
         spills.clear();
     }
 
-    /** Like ByteArrayOutputStream, but not synchronized. */
-    private static final class Bytes extends OutputStream {
-        private byte[] bytes;
-        private int count;
-
+    /** Gives its bytes away without a copy. */
+    private static final class Bytes extends ByteArrayOutputStream {
         Bytes(int capacity) {
-            bytes = new byte[capacity];
-        }
-
-        private void ensure(int more) {
-            if (bytes.length - count < more) {
-                bytes = Arrays.copyOf(bytes, Math.max(count + more, bytes.length + bytes.length / 2));
-            }
-        }
-
-        @Override
-        public void write(int b) {
-            ensure(1);
-            bytes[count++] = (byte) b;
-        }
-
-        @Override
-        public void write(byte[] source, int offset, int length) {
-            ensure(length);
-            System.arraycopy(source, offset, bytes, count, length);
-            count += length;
+            super(capacity);
         }
 
         /** An array that begins with the bytes. They are copied only if that saves much memory. */
         byte[] trimmed() {
-            return count >= bytes.length / 4 * 3 ? bytes : Arrays.copyOf(bytes, count);
+            return count >= buf.length / 4 * 3 ? buf : toByteArray();
         }
     }
 }

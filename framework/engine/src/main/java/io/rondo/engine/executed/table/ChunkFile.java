@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.base.checksum.Crc32c;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -9,7 +10,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 
 /** A scratch file of chunks, each with its length and checksum. It is written once, and then read. For one thread. */
 public final class ChunkFile implements Closeable {
@@ -32,7 +32,7 @@ public final class ChunkFile implements Closeable {
 
     public void add(ByteView chunk) throws IOException {
         out.writeInt(chunk.length);
-        out.writeInt(checksum(chunk));
+        out.writeInt(Crc32c.of(chunk.bytes, chunk.offset, chunk.length));
         out.write(chunk.bytes, chunk.offset, chunk.length);
         chunks++;
         bytes += chunk.length;
@@ -40,12 +40,6 @@ public final class ChunkFile implements Closeable {
 
     public long bytes() {
         return bytes;
-    }
-
-    private static int checksum(ByteView chunk) {
-        CRC32C crc = new CRC32C();
-        crc.update(chunk.bytes, chunk.offset, chunk.length);
-        return (int) crc.getValue();
     }
 
     /** Reads all chunks in their order. May be called again. */
@@ -56,7 +50,7 @@ public final class ChunkFile implements Closeable {
                 int length = in.readInt();
                 int checksum = in.readInt();
                 ByteView chunk = new ByteView(in.readNBytes(Math.max(0, length)));
-                if (chunk.length != length || checksum(chunk) != checksum) {
+                if (chunk.length != length || Crc32c.of(chunk.bytes, chunk.offset, chunk.length) != checksum) {
                     throw new IOException("the scratch file " + file + " is damaged");
                 }
                 visitor.accept(chunk);

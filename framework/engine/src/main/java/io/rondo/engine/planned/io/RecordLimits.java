@@ -12,7 +12,6 @@ public final class RecordLimits {
     /** Applies the limit to the calling thread until the result is closed. */
     public static RecordLimit.Use use(Map<String, String> jobSettings) {
         SettingKey key = SettingKey.MAX_RECORD_SIZE;
-        Settings own = Settings.of(Map.of(key.key(), jobSettings.getOrDefault(key.key(), key.defaultValue())));
-        return RecordLimit.of(own.bytes(key)).use();
+        return RecordLimit.of(Settings.ofJob(key, jobSettings).bytes(key)).use();
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rondo.base.checksum.Crc32c;
 import io.rondo.engine.planned.position.ConsumedFiles.Directory;
 import io.rondo.engine.planned.position.ConsumedFiles.Version;
 import java.time.DateTimeException;
@@ -12,7 +13,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32C;
 
 /**
  * The file of a position: lines of UTF-8 with tabs between their fields. Backslashes, control characters and surrogates
@@ -86,9 +86,8 @@ public final class PositionFormat {
     }
 
     private static byte[] checksumLine(byte[] lines, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(lines, 0, length);
-        return ("crc32c\t" + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n").getBytes(UTF_8);
+
+        return ("crc32c\t" + HexFormat.of().toHexDigits(Crc32c.of(lines, 0, length)) + "\n").getBytes(UTF_8);
     }
 
     /** The id of a position, from its first {@link #HEAD_BYTES} or more. */
