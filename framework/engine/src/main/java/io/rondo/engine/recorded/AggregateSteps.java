@@ -135,12 +135,10 @@ record AggregateSteps(
     /** Each pair of a key and a value once. Nulls stay, so that no group is lost. */
     private static Flow distinctPairs(Flow flow) {
         flow.refusePositions(VERB);
-        ShuffleFormat format = new ShuffleFormat(
+        ShuffleFormat format = ShuffleFormat.folded(
                 Pair.codec(Codecs.key(flow.keyType()), new NullFirstCodec<>(Codecs.key(flow.valueType()))),
                 Codecs.value(DataType.of(Long.class)),
-                Optional.of((left, right) -> left),
-                Optional.empty(),
-                false,
+                (left, right) -> left,
                 0);
         return flow.mapKeys(
                         VERB,

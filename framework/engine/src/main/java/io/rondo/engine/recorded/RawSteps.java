@@ -34,7 +34,8 @@ public final class RawSteps {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                partitions);
+                partitions,
+                Optional.empty());
         StepTypes types = StepTypes.of(DataType.of(Integer.class), DataType.of(RawPartition.class));
         return new RecordedDataset<>(((RecordedDataset<?, ?>) records).use().gather("shuffle", format, types));
     }

@@ -164,8 +164,7 @@ final class RejectSteps {
             all = new Flow(
                     plan, plan.add(VERB, List.of(), ids, new Action.Union(), Flow.INTERNAL), Flow.Keys.SCATTERED);
         }
-        ShuffleFormat format = new ShuffleFormat(
-                RejectCodecs.places(), RejectCodecs.entries(), Optional.empty(), Optional.empty(), false, 1);
+        ShuffleFormat format = ShuffleFormat.hashed(RejectCodecs.places(), RejectCodecs.entries(), 1);
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(
                         VERB,

@@ -16,7 +16,6 @@ import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Records the steps over all records of a dataset. Each shuffles the records under another key, and restores them. */
@@ -34,13 +33,8 @@ final class WholeDatasetSteps {
         if (Decimals.occurIn(flow.valueType())) {
             return distinctWithScales(flow, keys, partitions);
         }
-        ShuffleFormat format = new ShuffleFormat(
-                keys,
-                Codecs.value(DataType.of(Long.class)),
-                Optional.of((left, right) -> left),
-                Optional.empty(),
-                false,
-                partitions);
+        ShuffleFormat format =
+                ShuffleFormat.folded(keys, Codecs.value(DataType.of(Long.class)), (left, right) -> left, partitions);
         return flow.mapKeys(
                         "distinct",
                         Flow.INTERNAL,
@@ -62,12 +56,10 @@ final class WholeDatasetSteps {
      */
     private static Flow distinctWithScales(Flow flow, Codec<Object> keys, int partitions) {
         Codec<Object> values = Codecs.value(flow.valueType());
-        ShuffleFormat format = new ShuffleFormat(
+        ShuffleFormat format = ShuffleFormat.folded(
                 keys,
                 Codecs.value(DataType.of(byte[].class)),
-                Optional.of((left, right) -> Arrays.compareUnsigned((byte[]) left, (byte[]) right) <= 0 ? left : right),
-                Optional.empty(),
-                false,
+                (left, right) -> Arrays.compareUnsigned((byte[]) left, (byte[]) right) <= 0 ? left : right,
                 partitions);
         return flow.mapKeys("distinct", Flow.INTERNAL, null, (key, value, out) -> out.emit(value, values.encode(value)))
                 .gather("distinct", format, Flow.INTERNAL)
@@ -81,12 +73,9 @@ final class WholeDatasetSteps {
     /** @param partitions 0 if the engine chooses their number */
     static Flow sortedBy(String verb, Flow flow, RecordOrder order, int partitions) {
         Codec<Object> ranks = Orders.codec(order.type(), verb);
-        ShuffleFormat format = new ShuffleFormat(
+        ShuffleFormat format = ShuffleFormat.inOrder(
                 order.descending() ? Orders.reversed(order.type()) : ranks,
                 flow.types().pairs(),
-                Optional.empty(),
-                Optional.empty(),
-                true,
                 partitions);
         Function2<Object, Object, Object> rank = order.rank();
         return flow.mapKeys(
@@ -108,8 +97,7 @@ final class WholeDatasetSteps {
         Action select = new Action.Each(
                 () -> top.selector(order.rank(), (key, value) -> new Pair(keys.apply(key), values.apply(value))),
                 Code.CHANGES_KEYS);
-        ShuffleFormat format = new ShuffleFormat(
-                Codecs.key(VOID), top.partials(), Optional.of(top::merge), Optional.empty(), false, 1);
+        ShuffleFormat format = ShuffleFormat.folded(Codecs.key(VOID), top.partials(), top::merge, 1);
         return flow.then(verb, select, Flow.INTERNAL, order.function())
                 .gather(verb, format, Flow.INTERNAL)
                 .mapKeys(verb, Flow.INTERNAL, null, top::finish)
@@ -140,13 +128,8 @@ final class WholeDatasetSteps {
 
     /** Brings the first records together in one partition: those of the first task, then those of the second. */
     static Flow inTurn(String verb, Flow flow, long count) {
-        ShuffleFormat format = new ShuffleFormat(
-                Codecs.key(DataType.of(Integer.class)),
-                flow.types().pairs(),
-                Optional.empty(),
-                Optional.empty(),
-                true,
-                1);
+        ShuffleFormat format = ShuffleFormat.inOrder(
+                Codecs.key(DataType.of(Integer.class)), flow.types().pairs(), 1);
         return flow.then(verb, new Action.Each(() -> Limit.packing(count), Code.CHANGES_KEYS), Flow.INTERNAL)
                 .gather(verb, format, Flow.INTERNAL)
                 .then(verb, new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types())

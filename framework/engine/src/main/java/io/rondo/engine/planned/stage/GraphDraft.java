@@ -118,7 +118,7 @@ final class GraphDraft {
     /** Adds a planning stage, and returns its first operator. Statistics are records of bytes and a number. */
     PlacedOperator plan(Step step, PlacedOperator statistics, Operation choose) {
         ShuffleFormat format =
-                ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)));
+                ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)), 0);
         PlacedOperator head = receive(step, passing(send(step, statistics, format, 1)), Stage.Kind.PLAN);
         add(step, choose, head);
         return head;
@@ -129,13 +129,7 @@ final class GraphDraft {
      * second time would count them twice.
      */
     PlacedOperator hold(Step step, PlacedOperator records, Codec<Object> pairs, int partitions) {
-        ShuffleFormat format = new ShuffleFormat(
-                Codecs.key(DataType.of(Integer.class)),
-                pairs,
-                Optional.empty(),
-                Optional.of((partition, all) -> (Integer) partition),
-                false,
-                partitions);
+        ShuffleFormat format = ShuffleFormat.numbered(pairs, 1, partitions);
         Shuffle held = send(step, add(step, new Operation.Pack(partitions), records), format, partitions);
         return add(step, new Operation.Unpack(), receive(step, held));
     }

@@ -36,13 +36,7 @@ public record Shuffle(
 
     static Shuffle inChunks(int id, int step, int partitions) {
         int buckets = Math.max(MIN_BUCKETS, ALL_BUCKETS / partitions);
-        ShuffleFormat format = new ShuffleFormat(
-                NUMBERS,
-                Codecs.key(DataType.of(ByteView.class)),
-                Optional.empty(),
-                Optional.of((bucket, all) -> (Integer) bucket / buckets),
-                false,
-                partitions);
+        ShuffleFormat format = ShuffleFormat.numbered(Codecs.key(DataType.of(ByteView.class)), buckets, partitions);
         return new Shuffle(id, step, format, partitions, List.of(), Operator.NONE, buckets);
     }
 

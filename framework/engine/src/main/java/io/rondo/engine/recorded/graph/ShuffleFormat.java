@@ -1,8 +1,12 @@
 package io.rondo.engine.recorded.graph;
 
+import static java.util.Optional.empty;
+
 import io.rondo.api.Combiner;
 import io.rondo.api.Partitioner;
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.shuffle.RawKeys;
 import java.util.Optional;
@@ -21,19 +25,28 @@ public record ShuffleFormat(
         boolean totalOrder,
         int partitions,
         Optional<Codec<Object>> receivedKeys) {
-    public ShuffleFormat(
-            Codec<Object> keys,
-            Codec<Object> values,
-            Optional<Combiner<Object>> fold,
-            Optional<Partitioner<Object>> partitioner,
-            boolean totalOrder,
-            int partitions) {
-        this(keys, values, fold, partitioner, totalOrder, partitions, Optional.empty());
-    }
 
     /** Partitioned by the hash of the keys, without a fold. */
-    public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values) {
-        return new ShuffleFormat(keys, values, Optional.empty(), Optional.empty(), false, 0);
+    public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values, int partitions) {
+        return new ShuffleFormat(keys, values, empty(), empty(), false, partitions, empty());
+    }
+
+    /** Partitioned by the hash of the keys, with a fold. */
+    public static ShuffleFormat folded(
+            Codec<Object> keys, Codec<Object> values, Combiner<Object> fold, int partitions) {
+        return new ShuffleFormat(keys, values, Optional.of(fold), empty(), false, partitions, empty());
+    }
+
+    /** Partitioned by ranges of the keys. */
+    public static ShuffleFormat inOrder(Codec<Object> keys, Codec<Object> values, int partitions) {
+        return new ShuffleFormat(keys, values, empty(), empty(), true, partitions, empty());
+    }
+
+    /** With keys that are numbers, of which each partition gets so many in turn. */
+    public static ShuffleFormat numbered(Codec<Object> values, int each, int partitions) {
+        Codec<Object> keys = Codecs.key(DataType.of(Integer.class));
+        Partitioner<Object> inTurn = (number, all) -> (Integer) number / each;
+        return new ShuffleFormat(keys, values, empty(), Optional.of(inTurn), false, partitions, empty());
     }
 
     /** Whether both put equal keys into the same partition and order, if they have equally many partitions. */
