@@ -19,22 +19,4 @@ record LocalBatches(Cursor cursor, Path scratch, Function<Shuffle, LocalShuffle<
     public <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
         return load.call(ParallelWork.ALONE);
     }
-
-    @Override
-    public void failed() {}
-
-    @Override
-    public void progress() {}
-
-    @Override
-    public void spilled(long bytes) {}
-
-    @Override
-    public void reserve(long bytes) {}
-
-    @Override
-    public void sent(Shuffle shuffle, long offered, long travelling) {}
-
-    @Override
-    public void received(long records, long groups) {}
 }

@@ -2,57 +2,41 @@ package io.rondo.engine.executed.local;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
-import io.rondo.api.Input;
-import io.rondo.api.TaskContext;
-import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.executed.io.SideInputs;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.operator.TaskThread;
+import io.rondo.engine.executed.task.ClientContext;
 import io.rondo.engine.executed.task.StrictEmitter;
-import io.rondo.plan.spi.LocalEngine;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The context that user code gets in a local run. */
-final class LocalContext implements TaskContext, Cursor.Origins {
+final class LocalContext extends ClientContext implements Cursor.Origins {
     private final String attempt;
     private final int task;
-    private final LocalEngine.Job job;
-    private final Map<String, String> settings;
     private final TaskOutputs outputs;
     private final KeptCounters counters;
     private final TaskThread thread = new TaskThread();
     private final Map<String, StrictEmitter<Object, Object>> named = new TreeMap<>();
-    private final Function<String, Storage> storages;
     private final Cursor cursor = new Cursor(this);
-    private String input = "";
-    private long offset;
 
     LocalContext(
             String attempt,
             int task,
-            LocalEngine.Job job,
+            List<Path> files,
             Map<String, String> settings,
             TaskOutputs outputs,
             KeptCounters counters,
             Function<String, Storage> storages) {
-        this.storages = storages;
+        super(settings, files, storages);
         this.attempt = attempt;
         this.task = task;
-        this.job = job;
-        this.settings = settings;
         this.outputs = outputs;
         this.counters = counters;
-    }
-
-    void at(String uri, long inputOffset) {
-        input = uri;
-        offset = inputOffset;
     }
 
     Cursor cursor() {
@@ -61,12 +45,12 @@ final class LocalContext implements TaskContext, Cursor.Origins {
 
     @Override
     public Object place(int row) {
-        return input;
+        return super.input();
     }
 
     @Override
     public long offset(int row) {
-        return offset;
+        return super.inputOffset();
     }
 
     @Override
@@ -90,30 +74,6 @@ final class LocalContext implements TaskContext, Cursor.Origins {
     }
 
     @Override
-    public Map<String, String> settings() {
-        return settings;
-    }
-
-    @Override
-    public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
-        return SideInputs.read(side, settings, storages, this::progress);
-    }
-
-    Map<String, Path> files() {
-        Map<String, Path> byName = new TreeMap<>();
-        job.files().forEach(file -> byName.putIfAbsent(file.getFileName().toString(), file));
-        return byName;
-    }
-
-    @Override
-    public Path file(String name) {
-        return job.files().stream()
-                .filter(file -> file.getFileName().toString().equals(name))
-                .findFirst()
-                .orElseGet(() -> TaskContext.super.file(name));
-    }
-
-    @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
 
@@ -129,11 +89,11 @@ final class LocalContext implements TaskContext, Cursor.Origins {
 
     @Override
     public String input() {
-        return cursor.offset() == Cursor.BY_KEY ? input : (String) cursor.place();
+        return cursor.offset() == Cursor.BY_KEY ? super.input() : (String) cursor.place();
     }
 
     @Override
     public long inputOffset() {
-        return cursor.offset() == Cursor.BY_KEY ? offset : cursor.offset();
+        return cursor.offset() == Cursor.BY_KEY ? super.inputOffset() : cursor.offset();
     }
 }

@@ -111,7 +111,8 @@ final class LocalRun {
             this.task = task;
             this.outputs = new TaskOutputs(graph, stage, task, results);
             String attempt = TaskNames.attempt(TaskNames.stage(graph, stage), task, 0);
-            this.context = new LocalContext(attempt, task, job, planned.settings(), outputs, counters, storages);
+            this.context =
+                    new LocalContext(attempt, task, job.files(), planned.settings(), outputs, counters, storages);
         }
 
         void run() throws Exception {

@@ -23,7 +23,7 @@ public interface BatchHost {
     Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
-    void failed();
+    default void failed() {}
 
     /** Names the key at which a join has failed, for the message. */
     default void failedAt(Object key) {}
@@ -34,16 +34,16 @@ public interface BatchHost {
     }
 
     /** Throws if the attempt was cancelled. */
-    void progress();
+    default void progress() {}
 
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
     /** Counts a temporary file that was written because a table was full. */
-    void spilled(long bytes);
+    default void spilled(long bytes) {}
 
     /** Takes memory for a table until the attempt ends. */
-    void reserve(long bytes);
+    default void reserve(long bytes) {}
 
     /** Reads all partitions of a shuffle, in an order that is the same for each attempt. */
     void readAll(Shuffle shuffle, Visitor visitor) throws Exception;
@@ -57,11 +57,11 @@ public interface BatchHost {
      * @param offered how many more records than these the steps before have left
      * @param travelling how many more records the map output holds than it seems to
      */
-    void sent(Shuffle shuffle, long offered, long travelling);
+    default void sent(Shuffle shuffle, long offered, long travelling) {}
 
     /** Says that a table has been emptied into a sorted shuffle, and more will follow. Its keys are best sorted alone. */
     default void endRun(Shuffle shuffle) {}
 
     /** Gives the counts of a task whose input is chunks. A join has no groups. */
-    void received(long records, long groups);
+    default void received(long records, long groups) {}
 }

@@ -143,7 +143,7 @@ public final class KeySampler {
         try (limit;
                 reader) {
             for (int left = most; left > 0 && reader.next(); left--) {
-                context.setPosition(reader.input(), reader.offset());
+                context.at(reader.input(), reader.offset());
                 pipeline.accept(reader.key(), reader.value());
             }
         } catch (ConnectorFailure e) {

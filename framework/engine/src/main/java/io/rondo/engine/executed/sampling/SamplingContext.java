@@ -2,50 +2,17 @@ package io.rondo.engine.executed.sampling;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
-import io.rondo.api.Input;
-import io.rondo.api.TaskContext;
-import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.executed.io.SideInputs;
-import java.io.IOException;
+import io.rondo.engine.executed.task.ClientContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The context of a mapper that runs on a sample: its counters and named outputs are discarded. */
-final class SamplingContext implements TaskContext {
-    private final Map<String, String> settings;
-    private final List<Path> files;
-    private final Function<String, Storage> storages;
-    private String input = "";
-    private long offset;
-
+final class SamplingContext extends ClientContext {
     SamplingContext(Map<String, String> settings, List<Path> files, Function<String, Storage> storages) {
-        this.storages = storages;
-        this.settings = settings;
-        this.files = files;
-    }
-
-    /** Names the place of the record that the mapper gets next. */
-    void setPosition(String uri, long inputOffset) {
-        input = uri;
-        offset = inputOffset;
-    }
-
-    @Override
-    public Map<String, String> settings() {
-        return settings;
-    }
-
-    @Override
-    public String input() {
-        return input;
-    }
-
-    @Override
-    public long inputOffset() {
-        return offset;
+        super(settings, files, storages);
     }
 
     @Override
@@ -83,18 +50,5 @@ final class SamplingContext implements TaskContext {
     @Override
     public <K, V> Emitter<K, V> output(String name) {
         return (key, value) -> {};
-    }
-
-    @Override
-    public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
-        return SideInputs.read(side, settings, storages, this::progress);
-    }
-
-    @Override
-    public Path file(String name) {
-        return files.stream()
-                .filter(file -> file.getFileName().toString().equals(name))
-                .findFirst()
-                .orElseGet(() -> TaskContext.super.file(name));
     }
 }
