@@ -1,5 +1,7 @@
 package io.rondo.engine.data.bytecode;
 
+import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
+
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +12,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Tells which records are nothing but their components. The engine may take a plain record apart and build it again any
@@ -61,7 +62,7 @@ public final class PlainRecords {
     private static boolean onlyReturns(MethodNode accessor, RecordComponent component) {
         AbstractInsnNode[] code = accessor.instructions.toArray();
         return code.length == 3
-                && loads(code[0], Opcodes.ALOAD, 0)
+                && isOf(code[0], Opcodes.ALOAD, 0)
                 && accesses(code[1], Opcodes.GETFIELD, component)
                 && code[2].getOpcode() == Type.getType(component.getType()).getOpcode(Opcodes.IRETURN);
     }
@@ -70,21 +71,17 @@ public final class PlainRecords {
     private static boolean onlyStores(MethodNode constructor, RecordComponent[] components, Type[] types) {
         AbstractInsnNode[] code = constructor.instructions.toArray();
         boolean plain = code.length == 3 * components.length + 3
-                && loads(code[0], Opcodes.ALOAD, 0)
+                && isOf(code[0], Opcodes.ALOAD, 0)
                 && code[1] instanceof MethodInsnNode call
                 && call.owner.equals("java/lang/Record")
                 && call.name.equals("<init>")
                 && code[code.length - 1].getOpcode() == Opcodes.RETURN;
         for (int i = 0, at = 2, local = 1; plain && i < components.length; local += types[i++].getSize(), at += 3) {
-            plain = loads(code[at], Opcodes.ALOAD, 0)
-                    && loads(code[at + 1], types[i].getOpcode(Opcodes.ILOAD), local)
+            plain = isOf(code[at], Opcodes.ALOAD, 0)
+                    && isOf(code[at + 1], types[i].getOpcode(Opcodes.ILOAD), local)
                     && accesses(code[at + 2], Opcodes.PUTFIELD, components[i]);
         }
         return plain;
-    }
-
-    private static boolean loads(AbstractInsnNode instruction, int opcode, int local) {
-        return instruction.getOpcode() == opcode && ((VarInsnNode) instruction).var == local;
     }
 
     private static boolean accesses(AbstractInsnNode instruction, int opcode, RecordComponent component) {

@@ -59,7 +59,7 @@ public final class RecordMethods {
         return true;
     }
 
-    private static boolean isOf(AbstractInsnNode instruction, int opcode, int local) {
+    static boolean isOf(AbstractInsnNode instruction, int opcode, int local) {
         return instruction.getOpcode() == opcode && ((VarInsnNode) instruction).var == local;
     }
 

@@ -64,6 +64,14 @@ public record DataType(Class<?> type, List<DataType> arguments) {
         return bound;
     }
 
+    /** Whether a class is or extends one that is known only by name, since its library may be absent. */
+    static boolean inherits(Class<?> type, String name) {
+        return type != null
+                && (type.getName().equals(name)
+                        || inherits(type.getSuperclass(), name)
+                        || Arrays.stream(type.getInterfaces()).anyMatch(above -> inherits(above, name)));
+    }
+
     /** The type as written in source code. */
     @Override
     public String toString() {

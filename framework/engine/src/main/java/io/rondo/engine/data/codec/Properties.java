@@ -166,7 +166,7 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         }
     }
 
-    static boolean isKotlin(Class<?> type) {
+    public static boolean isKotlin(Class<?> type) {
         return Arrays.stream(type.getAnnotations())
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }

@@ -65,7 +65,8 @@ public final class ResultTypes {
                 : Object.class;
     }
 
-    private static Optional<SerializedLambda> lambda(Serializable function) {
+    /** Empty if the function is no serializable lambda or method reference. */
+    public static Optional<SerializedLambda> lambda(Object function) {
         try {
             Method replace = function.getClass().getDeclaredMethod("writeReplace");
             return replace.trySetAccessible() && replace.invoke(function) instanceof SerializedLambda lambda

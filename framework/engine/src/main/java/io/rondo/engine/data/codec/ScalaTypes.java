@@ -30,14 +30,7 @@ final class ScalaTypes {
     private ScalaTypes() {}
 
     static boolean isCaseClass(Class<?> type) {
-        return !Modifier.isAbstract(type.getModifiers()) && isProduct(type);
-    }
-
-    private static boolean isProduct(Class<?> type) {
-        return type != null
-                && (type.getName().equals("scala.Product")
-                        || isProduct(type.getSuperclass())
-                        || Arrays.stream(type.getInterfaces()).anyMatch(ScalaTypes::isProduct));
+        return !Modifier.isAbstract(type.getModifiers()) && DataType.inherits(type, "scala.Product");
     }
 
     /** The compiler calls the parameter of its own {@code equals} x$1 or x$0, and writes none if one is inherited. */

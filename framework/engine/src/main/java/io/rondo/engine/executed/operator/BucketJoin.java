@@ -15,7 +15,6 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.List;
 
 /**
  * Joins two sides that were both sent in chunks. It is given those of the left side, and makes a table of the right
@@ -109,7 +108,7 @@ final class BucketJoin extends ChunkReceiver {
 
         Side(Layout layout) {
             this.layout = layout;
-            this.schema = new Schema(List.of(layout.keys(), layout.values()));
+            this.schema = Schema.of(layout);
             this.chunks = new Chunks(schema);
             this.rows = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         }

@@ -40,9 +40,9 @@ final class BuildSide {
         for (int i = 0; i < all.size(); i++) {
             starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
         }
-        ColumnBuffer rows = ColumnBuffer.ofSize(schemaOf(layout).width(), starts[all.size()]);
+        ColumnBuffer rows = ColumnBuffer.ofSize(Schema.of(layout).width(), starts[all.size()]);
         work.forRanges(all.size(), CHUNKS_PER_RANGE, (from, to) -> {
-            Chunks chunks = new Chunks(schemaOf(layout));
+            Chunks chunks = new Chunks(Schema.of(layout));
             for (int i = from; i < to; i++) {
                 chunks.decode(all.set(i, null), rows, starts[i]);
             }
@@ -50,16 +50,12 @@ final class BuildSide {
         return rows;
     }
 
-    private static Schema schemaOf(Layout layout) {
-        return new Schema(List.of(layout.keys(), layout.values()));
-    }
-
     private static Column[] columns(Batch batch, Layout layout) throws IOException {
         return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
     }
 
     private static ColumnBuffer ofRecords(Layout layout, Shuffle shuffle, BatchHost host) throws Exception {
-        ColumnBuffer rows = new ColumnBuffer(schemaOf(layout).width(), Column.BATCH_ROWS);
+        ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         Collector collector =
                 new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
         Emitter<Object, Object> out = collector.emitter();
@@ -82,7 +78,7 @@ final class BuildSide {
 
         Size(Layout layout, long limit) {
             this.layout = layout;
-            this.schema = schemaOf(layout);
+            this.schema = Schema.of(layout);
             this.limit = limit;
         }
 

@@ -8,7 +8,6 @@ import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.planned.stage.Shuffle;
-import java.util.List;
 
 /**
  * Records that wait in a shuffle for a lookup that was made of them. Each batch is a chunk, and they keep their order.
@@ -18,14 +17,10 @@ import java.util.List;
 final class HeldRecords {
     private HeldRecords() {}
 
-    private static Schema schemaOf(Layout layout) {
-        return new Schema(List.of(layout.keys(), layout.values()));
-    }
-
     /** @param partition the one that gets all records of this task */
     static BatchSink sender(
             Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
-        Chunks chunks = new Chunks(schemaOf(layout));
+        Chunks chunks = new Chunks(Schema.of(layout));
         return batch -> {
             Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
             out.emit(partition * shuffle.buckets(), chunks.encode(columns, batch.rows(), 0, batch.count()));
@@ -34,8 +29,8 @@ final class HeldRecords {
     }
 
     static ChunkReceiver receiver(Layout layout, BatchHost host, BatchSink next) {
-        Chunks chunks = new Chunks(schemaOf(layout));
-        ColumnBuffer decoded = new ColumnBuffer(schemaOf(layout).width(), Column.BATCH_ROWS);
+        Chunks chunks = new Chunks(Schema.of(layout));
+        ColumnBuffer decoded = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         KeyOrigins origins = new KeyOrigins(layout.keys());
         return new ChunkReceiver(host) {
             private long records;

@@ -10,7 +10,6 @@ import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.planned.stage.Shuffle;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
@@ -46,7 +45,7 @@ final class JoinSender implements BatchSink {
             Shuffle shuffle,
             Emitter<Object, Object> out) {
         this.layout = layout;
-        this.schema = new Schema(List.of(layout.keys(), layout.values()));
+        this.schema = Schema.of(layout);
         this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         this.host = host;
         this.shuffle = shuffle;

@@ -64,9 +64,7 @@ public final class WorkerMemory {
                 if (closed || borrow > 0 && borrowed + borrow > (borrowed + free) / 3 * 2) {
                     return false;
                 }
-                own -= bytes - borrow;
-                borrowed += borrow;
-                free -= borrow;
+                need(bytes);
                 return true;
             }
         }

@@ -5,6 +5,7 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.recorded.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
@@ -36,6 +37,11 @@ public final class Schema {
 
     private final BitSet withoutCodec = new BitSet();
     private final ByteOutput encoded = new ByteOutput(64);
+
+    /** The columns of keys, and then those of values. */
+    public static Schema of(Layout layout) {
+        return new Schema(List.of(layout.keys(), layout.values()));
+    }
 
     public Schema(List<Shape> shapes) {
         List<Class<?>> all = new ArrayList<>();

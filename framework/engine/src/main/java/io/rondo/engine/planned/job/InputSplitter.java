@@ -164,7 +164,7 @@ final class InputSplitter {
         return packer.finish();
     }
 
-    private static RondoException unreadable(String path, IOException e) {
+    static RondoException unreadable(String path, IOException e) {
         String message = e instanceof UnreadableInput ? e.getMessage() : "The input " + path + " cannot be read: " + e;
         return new RondoException(ErrorKind.USER, "input-unreadable", message, e);
     }

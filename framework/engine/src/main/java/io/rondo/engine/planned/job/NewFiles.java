@@ -1,6 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
@@ -125,7 +124,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
                     originals.put(uri, first);
                 }
             } catch (IOException e) {
-                throw unreadable(uri, e);
+                throw InputSplitter.unreadable(uri, e);
             }
         }
     }
@@ -140,12 +139,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
         try {
             return new Version(found.file().length(), found.storage().stamp(found.file()));
         } catch (IOException e) {
-            throw unreadable(found.file().uri(), e);
+            throw InputSplitter.unreadable(found.file().uri(), e);
         }
-    }
-
-    private static RondoException unreadable(String uri, IOException e) {
-        return new RondoException(ErrorKind.USER, "input-unreadable", "The input " + uri + " cannot be read: " + e, e);
     }
 
     private static String change(String uri, Version before, Version now) {

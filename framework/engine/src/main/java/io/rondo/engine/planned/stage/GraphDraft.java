@@ -133,9 +133,4 @@ final class GraphDraft {
         Shuffle held = send(step, add(step, new Operation.Pack(partitions), records), format, partitions);
         return add(step, new Operation.Unpack(), receive(step, held));
     }
-
-    /** The same for records that are in batches. */
-    PlacedOperator holdInChunks(Step step, PlacedOperator records, int partitions) {
-        return receive(step, sendInChunks(step, records, partitions));
-    }
 }

@@ -151,7 +151,7 @@ final class StageCutter {
                     && sizes.batches()
                     && layouts.before(step, 0).isPresent();
             input = inChunks
-                    ? graph.holdInChunks(step, input, heldPartitions(step, input))
+                    ? graph.receive(step, graph.sendInChunks(step, input, heldPartitions(step, input)))
                     : graph.hold(step, input, codec, heldPartitions(step, input));
         }
         input.await(tables);

@@ -50,10 +50,7 @@ public final class Accessors {
 
     private static MethodNode bodyOf(SerializedLambda lambda, Object function) {
         try {
-            Class<?> owner = Class.forName(
-                    lambda.getImplClass().replace('/', '.'),
-                    false,
-                    function.getClass().getClassLoader());
+            Class<?> owner = ReachableCode.load(function.getClass(), lambda.getImplClass());
             return ClassFile.of(owner)
                     .map(file -> file.method(lambda.getImplMethodName(), lambda.getImplMethodSignature()))
                     .orElse(null);

@@ -18,7 +18,7 @@ record Callee(Class<?> owner, MethodNode code) {
      * @return null if there is any doubt, or no bytecode
      */
     static Callee of(Class<?> caller, MethodInsnNode call, Class<?> receiver) throws ClassNotFoundException {
-        Class<?> named = Class.forName(call.owner.replace('/', '.'), false, caller.getClassLoader());
+        Class<?> named = ReachableCode.load(caller, call.owner);
         Callee resolved = inherited(named, call.name, call.desc);
         if (call.getOpcode() == Opcodes.INVOKESPECIAL) {
             // The JVM looks for super.method() from the direct superclass on, whichever class the call names.

@@ -5,10 +5,10 @@ import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.ResultTypes;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.Method;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -103,17 +103,7 @@ record FunctionUse(BitSet read, boolean returned) {
 
     /** Null if the function is no serializable lambda or method reference. */
     static SerializedLambda lambda(Object function) {
-        if (!function.getClass().isHidden()) {
-            return null;
-        }
-        try {
-            Method replace = function.getClass().getDeclaredMethod("writeReplace");
-            return replace.trySetAccessible() && replace.invoke(function) instanceof SerializedLambda lambda
-                    ? lambda
-                    : null;
-        } catch (ReflectiveOperationException notSerializable) {
-            return null;
-        }
+        return function.getClass().isHidden() ? ResultTypes.lambda(function).orElse(null) : null;
     }
 
     /** The class of the object whose method the lambda calls. Null if it has none, or one of another loader. */

@@ -3,6 +3,7 @@ package io.rondo.engine.planned.usage;
 import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.data.codec.Properties;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Constructor;
@@ -11,7 +12,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -267,9 +267,7 @@ final class ReachableCode {
         boolean isObject = constant.getName().equals("MODULE$")
                 || (constant.getName().equals("INSTANCE")
                         && type == constant.getDeclaringClass()
-                        && Arrays.stream(type.getAnnotations())
-                                .anyMatch(
-                                        mark -> mark.annotationType().getName().equals("kotlin.Metadata")));
+                        && Properties.isKotlin(type));
         return !type.isEnum() && !KnownClasses.isOfJdk(type) && !isObject;
     }
 
