@@ -34,12 +34,7 @@ class SpillMergeTest {
                 .limit(7)
                 .toList();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        SegmentWriter writer = new SegmentWriter(bytes);
-        writer.begin();
-        try (Merger merger = new Merger(spills, Optional.empty())) {
-            new SpillMerge<>(shape).write(merger, writer);
-        }
-        MapOutput.Segment merged = writer.end(0);
+        MapOutput.Segment merged = new SpillMerge<>(shape).write(spills, new SegmentWriter(bytes), 0);
         assertEquals(4, merged.records(), "three, three and one of the large key, and all of the small one");
 
         try (Merger merger = new Merger(List.of(TestSegments.source(bytes.toByteArray(), merged)), Optional.empty())) {
