@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -235,8 +236,9 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
             if (!stored.get(i)
                     && (ImmutableTypes.isImmutableType(component.getType())
                             || (component.getType().isArray()
-                                    && component.getType().componentType().isPrimitive())
-                            || List.of(List.class, Set.class, Map.class, Optional.class)
+                                    && ImmutableTypes.isImmutableType(
+                                            component.getType().componentType()))
+                            || List.of(List.class, Set.class, Map.class, Optional.class, Date.class)
                                     .contains(component.getType()))) {
                 assigned.add(i);
             }

@@ -1,22 +1,31 @@
 package io.rondo.engine.planned.usage;
 
+import static io.rondo.engine.planned.usage.Mark.counted;
+import static io.rondo.engine.planned.usage.Mark.isCount;
+import static io.rondo.engine.planned.usage.Mark.placeOf;
+
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
@@ -34,64 +43,68 @@ import org.objectweb.asm.tree.analysis.BasicValue;
  * filter(row -> seen.add(row.id()))
  * }</pre>
  *
- * It marks what is read of a counter that is captured or static, and follows the mark to the result or to a branch, also
- * through the program's own methods. A branch does not count in a method that prints or logs, since that one reports its
- * progress. A cache is no such memory, nor is a variable that is reset before a called method reads it. Each object
+ * It marks what is read of a place that is captured or static as a count, and follows the mark to the result or to a
+ * branch, also through the program's own methods and lambdas. A branch does not count in a method that prints or logs,
+ * since that one reports its progress. A place that is reset before it is read is no memory, nor is a cache. A field
+ * counts only if it is computed from itself, since one that is merely assigned is mostly initialised late. Each object
  * interprets one method.
  */
 public final class RunningCounts extends BasicInterpreter {
-    private static final Pattern COUNTING = Pattern.compile("java/util/(concurrent/atomic/Atomic(Long|Integer|Boolean"
-            + "|Reference)\\.(getAnd\\w+|\\w+AndGet)|\\w*Set\\.add|[\\w/]*Map\\.(put|merge|compute))");
     private static final Pattern REPORTING = Pattern.compile("print.*|log|trace|debug|info|warn.*|fine.*");
+    private static final Pattern FILLING = Pattern.compile("fill|setAll|arraycopy|get(Chars|Bytes)?|read\\w*");
+    private static final Pattern VALUE = Pattern.compile("\\w|Ljava/(lang/(String|Long|Integer|Double)|math/\\w+);");
 
     /** The program's own classes share the first two parts of their packages. What libraries count is their own affair. */
     private static final Pattern BELOW_DOMAIN = Pattern.compile("^((?:[^/]+/){0,2}+).*");
 
     private static final int MAX_METHODS = 500;
 
-    /** Stands among the fields for the first element of any array. */
-    private static final String ELEMENT = "[0]";
+    /** Begins the name of a captured array of one value, which has no other use than to be a lambda's variable. */
+    private static final String VARIABLE = "variable ";
 
-    private static final BasicValue HELD = new BasicValue(Type.getObjectType("held"));
-    private static final BasicValue FIRST_INDEX = new BasicValue(Type.getObjectType("zero"));
-    private static final BasicValue COUNT = new BasicValue(Type.getObjectType("count"));
-    private static final BasicValue WIDE_COUNT = new BasicValue(Type.getObjectType("wide")) {
-        @Override
-        public int getSize() {
-            return 2;
-        }
-    };
+    /** Stand for the constants 0 to 5, which name an element. */
+    private static final List<BasicValue> INDEXES = IntStream.rangeClosed(0, ICONST_5 - ICONST_0)
+            .mapToObj(index -> new BasicValue(Type.getObjectType("index " + index)))
+            .toList();
 
     private final Pass pass;
     private final Class<?> owner;
+    private final InsnList code;
     private final Iterator<? extends BasicValue> parameters;
-    private final boolean isCalled;
+
+    /** Null in the function itself. */
+    private final Site caller;
+
+    private final Set<Reset> resets = new HashSet<>();
     private boolean inResult;
     private boolean inBranch;
     private boolean reports;
-    private boolean givesHeld;
+    private String placeReturned;
 
     /**
      * One reading of a function.
      *
-     * @param suspects the fields that are taken for counters
-     * @param counters those that were assigned a count
-     * @param reset the fields and the classes of collections that were given a new beginning
+     * @param reset the places that any method gives a new beginning
      */
     private record Pass(
             String domain,
             List<Object> held,
-            Predicate<String> suspects,
-            Set<String> counters,
+            Places places,
             Set<String> reset,
             Map<List<Object>, RunningCounts> methods) {}
 
-    private RunningCounts(Pass pass, Callee method, List<? extends BasicValue> arguments, boolean isCalled) {
+    private record Site(RunningCounts method, AbstractInsnNode instruction) {}
+
+    /** It covers all places whose names begin with this one's. */
+    private record Reset(String place, int index) {}
+
+    private RunningCounts(Pass pass, Callee method, List<? extends BasicValue> arguments, Site caller) {
         super(ASM9);
         this.pass = pass;
         this.owner = method.owner();
+        this.code = method.code().instructions;
         this.parameters = arguments.iterator();
-        this.isCalled = isCalled;
+        this.caller = caller;
     }
 
     /** @param function one of a step's, or an array of them */
@@ -118,31 +131,40 @@ public final class RunningCounts extends BasicInterpreter {
                 return held.stream().anyMatch(RunningCounts::occurIn);
             }
             MethodInsnNode call = FunctionUse.callOf(lambda);
-            return (counts(call) && !held.isEmpty())
+            return (Places.isContainer(call.owner) && Places.changes(call.name) && !held.isEmpty())
                     || occurIn(callee(ReachableCode.load(type, lambda.getCapturingClass()), call, held), held);
         } catch (AnalyzerException | ClassNotFoundException | RuntimeException | LinkageError unreadable) {
             return false;
         }
     }
 
-    /** All fields are suspects at first, and then those that were assigned something of a suspect, until these stay. */
+    /** All places are suspects at first, and then those that a suspect was carried into, until these stay. */
     private static boolean occurIn(Callee body, List<Object> held) throws AnalyzerException {
-        for (Set<String> suspects = null; body != null; ) {
-            Pass pass = new Pass(
-                    domain(Type.getInternalName(body.owner())),
-                    held,
-                    suspects == null ? any -> true : suspects::contains,
-                    new HashSet<>(),
-                    new HashSet<>(),
-                    new HashMap<>());
-            RunningCounts marks = new RunningCounts(pass, body, Collections.nCopies(held.size(), HELD), false);
-            new Analyzer<>(marks).analyze(Type.getInternalName(body.owner()), body.code());
-            if (!marks.givesCount() || (suspects != null && pass.counters.containsAll(suspects))) {
-                return marks.givesCount();
-            }
-            suspects = pass.counters.stream().filter(pass.suspects).collect(Collectors.toSet());
+        if (body == null) {
+            return false;
         }
-        return false;
+        List<Mark> captured = IntStream.range(0, held.size())
+                .mapToObj(i -> Mark.held((isVariable(held.get(i)) ? VARIABLE : "captured ") + i + ";"))
+                .toList();
+        for (Optional<Places> places = Optional.of(new Places());
+                places.isPresent();
+                places = places.get().narrowed()) {
+            String name = Type.getInternalName(body.owner());
+            Pass pass = new Pass(domain(name), held, places.get(), new HashSet<>(), new HashMap<>());
+            RunningCounts marks = new RunningCounts(pass, body, captured, null);
+            new Analyzer<>(marks).analyze(name, body.code());
+            if (!marks.givesCount()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isVariable(Object held) {
+        return held != null
+                && held.getClass().isArray()
+                && Array.getLength(held) == 1
+                && !Copies.needed(DataType.of(held.getClass().componentType()));
     }
 
     /** An object that a field holds is taken to be of the class that the call names. */
@@ -165,58 +187,99 @@ public final class RunningCounts extends BasicInterpreter {
         return inResult || (inBranch && !reports);
     }
 
-    private static boolean counts(MethodInsnNode call) {
-        return COUNTING.matcher(call.owner + "." + call.name).matches();
-    }
-
-    private static boolean isCount(BasicValue value) {
-        return COUNT.equals(value) || WIDE_COUNT.equals(value);
-    }
-
-    private static BasicValue marked(BasicValue plain) {
-        return plain == null ? null : plain.getSize() == 2 ? WIDE_COUNT : COUNT;
-    }
-
     /** The result of an instruction that has a count among its operands. */
     private BasicValue derived(AbstractInsnNode instruction, BasicValue plain) {
         int opcode = instruction.getOpcode();
         inBranch |= instruction instanceof JumpInsnNode || opcode == TABLESWITCH || opcode == LOOKUPSWITCH;
         inResult |= (opcode >= IRETURN && opcode <= ARETURN) || opcode == PUTFIELD;
-        return marked(plain);
+        return counted(plain);
     }
 
-    private static String nameOf(AbstractInsnNode access) {
-        return access instanceof FieldInsnNode field ? field.owner + "." + field.name : ELEMENT;
+    private static String placeOfField(AbstractInsnNode access) {
+        return ((FieldInsnNode) access).owner + "." + ((FieldInsnNode) access).name + ";";
     }
 
-    private BasicValue read(AbstractInsnNode access, BasicValue plain) {
-        boolean counts = pass.suspects.test(nameOf(access)) && !(isCalled && pass.reset.contains(nameOf(access)));
-        return plain.isReference() ? HELD : counts ? marked(plain) : plain;
+    private static String placeOfElement(BasicValue array, BasicValue index) {
+        int constant = INDEXES.indexOf(index);
+        return constant < 0 ? Places.contentOf(placeOf(array)) : placeOf(array) + "[" + constant + "]";
     }
 
-    private BasicValue write(AbstractInsnNode access, BasicValue value) {
-        (isCount(value) ? pass.counters : pass.reset).add(nameOf(access));
-        return null;
+    private BasicValue readField(AbstractInsnNode access, BasicValue plain) {
+        return VALUE.matcher(((FieldInsnNode) access).desc).matches()
+                ? read(placeOfField(access), access, plain)
+                : Mark.held(placeOfField(access));
+    }
+
+    private BasicValue read(String place, AbstractInsnNode at, BasicValue plain) {
+        BasicValue value = plain != null && plain.isReference() ? Mark.held(place) : plain;
+        return remembers(place, at) ? counted(value) : value;
+    }
+
+    private boolean remembers(String place, AbstractInsnNode at) {
+        return pass.places.isSuspect(place)
+                && !(caller != null && pass.reset.contains(place))
+                && !isResetBefore(place, at);
+    }
+
+    private void write(String place, AbstractInsnNode at, BasicValue value) {
+        if (isCount(value)) {
+            pass.places.carries(place);
+        } else {
+            reset(place, at);
+        }
+    }
+
+    private void reset(String place, AbstractInsnNode at) {
+        pass.reset.add(place);
+        resets.add(new Reset(place, code.indexOf(at)));
+    }
+
+    /** Whether each way to an instruction passes a reset: one stands before it, and no jump lands between the two. */
+    private boolean isResetBefore(String place, AbstractInsnNode at) {
+        int end = code.indexOf(at);
+        return resets.stream()
+                        .anyMatch(reset -> place.startsWith(reset.place)
+                                && reset.index < end
+                                && targetsOfJumpsBefore(reset.index)
+                                        .noneMatch(target -> target > reset.index && target <= end))
+                || (caller != null && caller.method.isResetBefore(place, caller.instruction));
+    }
+
+    private boolean isUnconditional(AbstractInsnNode at) {
+        return targetsOfJumpsBefore(code.indexOf(at)).findAny().isEmpty()
+                && (caller == null || caller.method.isUnconditional(caller.instruction));
+    }
+
+    private IntStream targetsOfJumpsBefore(int end) {
+        return IntStream.range(0, end)
+                .filter(i -> code.get(i) instanceof JumpInsnNode)
+                .map(i -> code.indexOf(((JumpInsnNode) code.get(i)).label));
     }
 
     @Override
     public BasicValue newParameterValue(boolean ofInstance, int local, Type type) {
         BasicValue given = parameters.hasNext() ? parameters.next() : null;
-        return isCount(given) || (HELD.equals(given) && type.getSort() >= Type.ARRAY) ? given : newValue(type);
+        return placeOf(given) != null && type.getSort() >= Type.ARRAY
+                ? given
+                : isCount(given) ? counted(newValue(type)) : newValue(type);
     }
 
     @Override
     public BasicValue newOperation(AbstractInsnNode instruction) throws AnalyzerException {
-        BasicValue plain = instruction.getOpcode() == ICONST_0 ? FIRST_INDEX : super.newOperation(instruction);
-        return instruction.getOpcode() == GETSTATIC ? read(instruction, plain) : plain;
+        int opcode = instruction.getOpcode();
+        BasicValue plain = opcode >= ICONST_0 && opcode <= ICONST_5
+                ? INDEXES.get(opcode - ICONST_0)
+                : super.newOperation(instruction);
+        return opcode == GETSTATIC ? readField(instruction, plain) : plain;
     }
 
     @Override
     public BasicValue merge(BasicValue one, BasicValue other) {
-        if (one.getSize() == other.getSize() && (isCount(one) || isCount(other))) {
-            return marked(one);
+        if (one.getSize() != other.getSize() || !(one instanceof Mark || other instanceof Mark)) {
+            return super.merge(one, other);
         }
-        return super.merge(one, other);
+        BasicValue held = placeOf(one) == null && placeOf(other) != null ? other : one;
+        return isCount(one) || isCount(other) ? counted(held) : held;
     }
 
     @Override
@@ -224,10 +287,13 @@ public final class RunningCounts extends BasicInterpreter {
         BasicValue plain = super.unaryOperation(instruction, value);
         int opcode = instruction.getOpcode();
         if (opcode == PUTSTATIC) {
-            return write(instruction, value);
-        } else if (HELD.equals(value)) {
-            givesHeld |= opcode == ARETURN;
-            return opcode == GETFIELD ? read(instruction, plain) : opcode == CHECKCAST ? HELD : plain;
+            write(placeOfField(instruction), instruction, value);
+        } else if (opcode == CHECKCAST && value instanceof Mark) {
+            return value;
+        } else if (opcode == GETFIELD && placeOf(value) != null) {
+            plain = readField(instruction, plain);
+        } else if (opcode == ARETURN && placeOf(value) != null) {
+            placeReturned = placeOf(value);
         }
         return isCount(value) ? derived(instruction, plain) : plain;
     }
@@ -237,52 +303,139 @@ public final class RunningCounts extends BasicInterpreter {
             throws AnalyzerException {
         BasicValue plain = super.binaryOperation(instruction, first, second);
         int opcode = instruction.getOpcode();
-        if (opcode == PUTFIELD && HELD.equals(first)) {
-            return write(instruction, second);
-        } else if (opcode >= IALOAD && opcode <= DALOAD && HELD.equals(first) && FIRST_INDEX.equals(second)) {
-            return read(instruction, plain);
+        if (opcode == PUTFIELD && placeOf(first) != null) {
+            write(placeOfField(instruction), instruction, second);
+            return null;
+        } else if (opcode >= IALOAD && opcode <= SALOAD && placeOf(first) != null) {
+            plain = read(placeOfElement(first, second), instruction, plain);
         }
         return isCount(first) || isCount(second) ? derived(instruction, plain) : plain;
     }
 
+    /** An array that gets anything but counts is a buffer, as far as its elements are not named by constants. */
     @Override
     public BasicValue ternaryOperation(
             AbstractInsnNode instruction, BasicValue array, BasicValue index, BasicValue element) {
-        inBranch |= !HELD.equals(array) && isCount(element); // as the arguments of a format are
-        return HELD.equals(array) ? write(instruction, element) : null;
+        if (placeOf(array) == null) {
+            inBranch |= isCount(element); // as the arguments of a format are
+            return null;
+        }
+        write(placeOfElement(array, index), instruction, element);
+        if (placeOf(array).startsWith(VARIABLE)) {
+            pass.places.carries(placeOfElement(array, index));
+        } else if (!isCount(element)) {
+            pass.places.isScratch(Places.contentOf(placeOf(array)));
+        }
+        return null;
     }
 
     @Override
     public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> arguments)
             throws AnalyzerException {
         BasicValue plain = super.naryOperation(instruction, arguments);
-        boolean takesCount = arguments.stream().anyMatch(RunningCounts::isCount);
-        if (instruction instanceof MethodInsnNode call && !call.owner.endsWith("Exception")) {
-            if (counts(call) && HELD.equals(arguments.get(0))) {
-                return isCalled && pass.reset.contains(call.owner) ? plain : marked(plain);
-            } else if (call.name.equals("clear")) {
-                pass.reset.add(call.owner);
+        MethodInsnNode call = instruction instanceof MethodInsnNode named ? named : null;
+        if (instruction instanceof InvokeDynamicInsnNode made
+                && made.bsm.getOwner().endsWith("/LambdaMetafactory")) {
+            Handle body = (Handle) made.bsmArgs[1]; // counts as called where the lambda is made
+            call = new MethodInsnNode(
+                    FunctionUse.opcodeOf(body.getTag()), body.getOwner(), body.getName(), body.getDesc());
+        }
+        BasicValue result =
+                call == null || call.owner.endsWith("Exception") ? plain : call(call, instruction, arguments, plain);
+        return arguments.stream().anyMatch(Mark::isCount) ? counted(result) : result;
+    }
+
+    private BasicValue call(
+            MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments, BasicValue plain) {
+        boolean takesCount = arguments.stream().anyMatch(Mark::isCount);
+        if (Places.isContainer(call.owner)
+                && call.getOpcode() != INVOKESTATIC
+                && !arguments.isEmpty()
+                && placeOf(arguments.get(0)) != null) {
+            return callContainer(call, at, arguments, plain);
+        } else if (call.owner.startsWith("java/")) {
+            takesCount |= handOver(call, at, arguments);
+        }
+        reports |= REPORTING.matcher(call.name).matches();
+        inResult |= takesCount && call.name.equals("<init>");
+        RunningCounts called = domain(call.owner).equals(pass.domain) ? follow(call, at, arguments) : null;
+        if (called != null && call.desc.endsWith(")V")) {
+            inResult |= called.inResult; // as by a setter
+        } else if (called != null) {
+            BasicValue result = called.placeReturned == null ? plain : Mark.held(called.placeReturned);
+            return called.givesCount() ? counted(result) : result;
+        }
+        return takesCount ? counted(plain) : plain;
+    }
+
+    /** Returns whether the JDK gets a container that remembers. It may also fill an array. */
+    private boolean handOver(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
+        boolean remembers = false;
+        for (String place :
+                arguments.stream().map(Mark::placeOf).filter(Objects::nonNull).toList()) {
+            if (FILLING.matcher(call.name).matches()) {
+                reset(place + "[", at);
+                pass.places.isScratch(Places.contentOf(place));
             }
-            reports |= REPORTING.matcher(call.name).matches();
-            inResult |= takesCount && call.name.equals("<init>");
-            RunningCounts called = domain(call.owner).equals(pass.domain) ? follow(call, arguments) : null;
-            if (called != null && plain == null) {
-                inResult |= called.inResult; // as by a setter
-            } else if (called != null && (called.givesCount() || called.givesHeld)) {
-                return called.givesCount() ? marked(plain) : HELD;
+            remembers |= remembers(Places.contentOf(place), at);
+        }
+        return remembers;
+    }
+
+    private BasicValue callContainer(
+            MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments, BasicValue plain) {
+        String container = placeOf(arguments.get(0));
+        String content = Places.contentOf(container);
+        BasicValue result = read(content, at, plain);
+        BasicValue last = arguments.get(arguments.size() - 1);
+        if (call.name.matches("clear|reset") && arguments.size() == 1) {
+            reset(container, at);
+            pass.reset.add(content);
+            pass.places.isScratch(container + Places.SIZE);
+        } else if (call.owner.endsWith("Map")) {
+            return callMap(call.name, at, container, last, result);
+        } else if (Places.changes(call.name)) {
+            pass.places.carries(content);
+            if (call.name.equals("set") && call.owner.contains("/Atomic")) {
+                write(content, at, last);
             }
         }
-        return takesCount ? marked(plain) : plain;
+        return result;
+    }
+
+    /** A map is a cache if it gets only values of its own keys, only where it lacks them, and gives them back. */
+    private BasicValue callMap(String method, AbstractInsnNode at, String map, BasicValue last, BasicValue result) {
+        Places places = pass.places;
+        if (method.startsWith("get")) {
+            places.isScratch(map + Places.KEYS);
+        } else if (method.equals("remove")) {
+            places.isScratch(map + Places.SIZE);
+        } else if (method.matches("containsKey|size")) {
+            return remembers(map + (method.equals("size") ? Places.SIZE : Places.KEYS), at) ? counted(result) : result;
+        } else if (Places.changes(method) || method.equals("computeIfAbsent")) {
+            places.carries(map + Places.KEYS);
+            places.carries(map + Places.SIZE);
+            boolean onlyStores = method.equals("computeIfAbsent")
+                    || (method.startsWith("put") && at.getNext().getOpcode() == POP);
+            boolean replaces = method.equals("put") && isUnconditional(at);
+            if (!onlyStores || replaces || isCount(last)) {
+                places.carries(Places.contentOf(map));
+            }
+            if (onlyStores && replaces && !isCount(last)) {
+                reset(Places.contentOf(map), at);
+            }
+        }
+        return result;
     }
 
     /** Null if the method cannot be read. */
-    private RunningCounts follow(MethodInsnNode call, List<? extends BasicValue> arguments) {
+    private RunningCounts follow(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
         try {
             Callee method = callee(owner, call, pass.held);
             if (method == null || pass.methods.size() > MAX_METHODS) {
                 return null;
             }
-            RunningCounts called = new RunningCounts(pass, method, arguments, true);
+            RunningCounts called = new RunningCounts(pass, method, arguments, new Site(this, at));
             RunningCounts known = pass.methods.putIfAbsent(List.of(method, List.copyOf(arguments)), called);
             if (known == null) {
                 new Analyzer<>(called).analyze(Type.getInternalName(method.owner()), method.code());
