@@ -107,8 +107,8 @@ class ExplainTest {
             Count has 2 stages.
             map: 1 task
               Count.java:4  read in
-              Count.java:5  filter [objects]
-              Count.java:6  groupBy [objects]
+              Count.java:5  filter [objects: its values are no records]
+              Count.java:6  groupBy [objects: its values are no records]
               Count.java:7  count (to shuffle) [loop, sorted shuffle: an output or a mapper sees its order]
             reduce: 3 tasks; reads map
               Count.java:7  count
@@ -146,6 +146,7 @@ class ExplainTest {
         assertTrue(
                 document.contains("\"columns\":[{\"path\":\"in\",\"read\":[\"shop\",\"net price\"],\"declared\":3}]"),
                 document);
+        assertTrue(text.contains("read in [2 of 3 columns: shop, price]\n"), text);
         assertTrue(text.contains("groupBy [loop]\n"), text);
         assertEquals(text, explain(ExitCode.SUCCEEDED, "Totals", input, "--engine=spark"));
         assertFalse(explain(ExitCode.SUCCEEDED, "Count", input).contains("columns"));

@@ -142,7 +142,7 @@ class PagesInBrowserTest {
         inspect("failed");
         browser.click("#failure a");
         browser.await("//*[@id='log'][contains(., 'parsing 4,99')]");
-        assertShows("#steps", "map Prices [objects] ShownJobs.java:");
+        assertShows("#steps", "map Prices [objects: a Mapper takes one at a time] ShownJobs.java:");
         inspect("attempt");
     }
 

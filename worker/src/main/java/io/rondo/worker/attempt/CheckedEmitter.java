@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
@@ -150,6 +151,9 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     private static String kind(Object object) {
+        if (object instanceof Pair pair) { // as a sort sends the user's key and value
+            return "a pair of " + kind(pair.key()) + " and " + kind(pair.value());
+        }
         return object == null ? "null" : "a " + object.getClass().getName();
     }
 

@@ -71,6 +71,18 @@ class OneMeaningTest {
         }
     }
 
+    record Word(String text) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Word word && word.text.length() == text.length();
+        }
+
+        @Override
+        public int hashCode() {
+            return text.length();
+        }
+    }
+
     enum Last {
         SEEN;
 
@@ -377,6 +389,11 @@ class OneMeaningTest {
                                     .sortedBy(row -> row.id / 3)
                                     .splitWhen((row, next) -> next.id == 5)
                                     .rank((row, place) -> new Hit(place));
+                        case "own equals" ->
+                            rows.map(row -> new Word(row.text))
+                                    .distinct()
+                                    .map(word -> new Hit(0))
+                                    .keyBy(Hit::id);
                         case "folds" -> rows.map(Hit::of).groupBy(hit -> 0L).fold(Hit::plus);
                         case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
                         default ->
@@ -407,6 +424,13 @@ class OneMeaningTest {
         String warning =
                 assertThrows(Exception.class, () -> LocalJobRunner.run(strict)).getMessage();
         assertTrue(warning.contains("Hit.INVALID.equals"), warning);
+    }
+
+    @Test
+    void aKeyWithItsOwnEqualsIsRefusedWithItsLine() {
+        String refusal = assertThrows(Exception.class, () -> run(Sorts.class, "own equals", "1m"))
+                .getMessage();
+        assertTrue(refusal.matches("(?s).*Word cannot be a key.* The step is at OneMeaningTest.java:\\d+\\."), refusal);
     }
 
     @Test

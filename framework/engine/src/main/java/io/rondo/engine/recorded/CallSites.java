@@ -3,6 +3,7 @@ package io.rondo.engine.recorded;
 import io.rondo.base.integration.Integrations;
 import io.rondo.engine.recorded.graph.Call;
 import java.lang.StackWalker.StackFrame;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** Finds the line of the program that is calling the API. */
@@ -16,12 +17,25 @@ final class CallSites {
     static Call of(String verb, String subject) {
         return StackWalker.getInstance()
                 .walk(frames -> frames.takeWhile(frame -> !frame.getClassName().equals(Plans.class.getName()))
-                        .filter(frame ->
-                                !NOT_PROGRAM.matcher(frame.getClassName()).matches())
-                        .filter(frame -> !Integrations.installed().isCaller(frame.getClassName()))
+                        .filter(frame -> isOfProgram(frame.getClassName()))
                         .findFirst())
                 .map(frame -> new Call(verb, subject, file(frame), Math.max(0, frame.getLineNumber())))
                 .orElseGet(() -> new Call(verb, subject, "", 0));
+    }
+
+    /** A sentence, after a space, on the line whose call has thrown this. Empty if there is no such line. */
+    static String sentenceFor(Throwable refusal) {
+        return Arrays.stream(refusal.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(Plans.class.getName()))
+                .filter(frame -> isOfProgram(frame.getClassName()) && frame.getLineNumber() > 0)
+                .findFirst()
+                .map(frame -> " The step is at " + frame.getFileName() + ":" + frame.getLineNumber() + ".")
+                .orElse("");
+    }
+
+    private static boolean isOfProgram(String className) {
+        return !NOT_PROGRAM.matcher(className).matches()
+                && !Integrations.installed().isCaller(className);
     }
 
     /** The name of a mapper's or reducer's class without its package and outer classes; empty if it has none. */

@@ -102,7 +102,7 @@ public final class Plans {
         } catch (IllegalPlan e) {
             throw e;
         } catch (NoCodecException e) {
-            throw new IllegalPlan(e.getMessage(), e);
+            throw new IllegalPlan(e.getMessage() + CallSites.sentenceFor(e), e);
         } catch (Exception e) {
             throw new IllegalPlan(
                     program.getClass().getSimpleName() + " failed to describe its job: " + describe(e), e);

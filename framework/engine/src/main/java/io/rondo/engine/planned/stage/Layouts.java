@@ -103,6 +103,10 @@ public final class Layouts {
                                         && ObjectStep.isAlone(step.id(), objectSteps)));
     }
 
+    NeededComponents needed() {
+        return needed;
+    }
+
     private static boolean runsUsersCode(Step step) {
         return step.action() instanceof Action.Each each
                 && (each.code() == Action.Code.USER || each.form() instanceof Form.Pipe);

@@ -1,11 +1,17 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
+import java.lang.reflect.RecordComponent;
+import java.util.BitSet;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells people how the operators of a job run, and why where a change of the program could make them quicker. */
@@ -15,7 +21,16 @@ public record Reasons(StageGraph graph) {
         Operation operation = operator.operation();
         Step step = operator.step();
         Modes modes = graph.modes();
-        if (operation instanceof Operation.Send send) {
+        if (operation instanceof Operation.Read read) {
+            return graph.plan()
+                    .inputs()
+                    .get(read.input())
+                    .tapped()
+                    .flatMap(file -> modes.columnsRead(operator)
+                            .map(rows -> file.isReaderTapped()
+                                    ? "all columns: it looks for bad rows"
+                                    : columns(step, rows)));
+        } else if (operation instanceof Operation.Send send) {
             return shuffle(step, send.shuffle(), modes.layouts());
         } else if (operation instanceof Operation.Each each
                 && step.functions().isEmpty()
@@ -31,7 +46,7 @@ public record Reasons(StageGraph graph) {
                     modes.worksOnBatches(operator)
                                     && (modes.takesBatches(operator) || !(operation instanceof Operation.HashJoin))
                             ? "loop"
-                            : objects(step));
+                            : objects(operator));
         }
         return Optional.empty();
     }
@@ -56,7 +71,24 @@ public record Reasons(StageGraph graph) {
         return onlyForItsOrder ? "sorted shuffle: an output or a mapper sees its order" : "sorted shuffle";
     }
 
-    private String objects(Step step) {
+    private String columns(Step read, Shape rows) {
+        NeededComponents needed = graph.modes().layouts().needed();
+        RecordComponent[] all = rows.type().getRecordComponents();
+        BitSet used = needed.after(read.id());
+        if (!PlainRecords.isPlain(rows.type())) {
+            return "all columns: " + rows.type().getSimpleName() + " has code in a constructor or accessor";
+        } else if (used.cardinality() >= all.length) {
+            return "all columns"
+                    + needed.takerOfAll(read)
+                            .map(taker -> ": " + taker.shown() + " needs them")
+                            .orElse("");
+        }
+        return used.cardinality() + " of " + all.length + " columns" + (used.isEmpty() ? "" : ": ")
+                + used.stream().mapToObj(i -> all[i].getName()).collect(Collectors.joining(", "));
+    }
+
+    private String objects(Operator operator) {
+        Step step = operator.step();
         for (ObjectStep found : graph.sizes().objectSteps()) {
             if (found.step() == step.id()) {
                 return (found.alone() ? "objects in one task: " : "objects: ") + found.cause();
@@ -70,6 +102,23 @@ public record Reasons(StageGraph graph) {
                 .map(DataType::type)
                 .findFirst()
                 .map(type -> "objects: " + type.getSimpleName() + " may be mutable")
-                .orElse("objects");
+                .orElseGet(() -> "objects: " + withoutLoop(operator));
+    }
+
+    private String withoutLoop(Operator operator) {
+        Step step = operator.step();
+        if (graph.modes().takesBatches(operator)) {
+            return "its values are no records";
+        } else if (step.action() instanceof Action.Each each && each.code() == Action.Code.USER) {
+            return "a Mapper takes one at a time";
+        } else if (step.action() instanceof Action.Gather
+                || Layouts.isEnd(step)
+                || operator.operation() instanceof Operation.MergeJoin) {
+            return "they come from a sorted shuffle";
+        } else if (graph.modes().layouts().before(step, 0).isEmpty()
+                || graph.modes().layouts().after(step).isEmpty()) {
+            return "the program does not show their types";
+        }
+        return step.verb() + " has no loop here";
     }
 }

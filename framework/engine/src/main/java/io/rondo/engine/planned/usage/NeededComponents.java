@@ -7,6 +7,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
+import java.util.Optional;
 
 /**
  * The top-level components of its values that a plan needs after each step, by their positions in the record. An engine
@@ -56,6 +57,21 @@ public final class NeededComponents {
     /** The components of the values that this step leaves which any later step may read. */
     public BitSet after(int step) {
         return (BitSet) after[step].clone();
+    }
+
+    /** A later step that alone needs all components of this one's values, and not only for the steps after it. */
+    public Optional<Step> takerOfAll(Step from) {
+        BitSet all = all(types[from.id()]);
+        for (Step step : plan.needed().stream().mapToObj(plan.steps()::get).toList()) {
+            int side = step.inputs().indexOf(from.id());
+            if (side >= 0 && ofSide(step.id(), side).equals(all)) {
+                boolean handsOn = step.action() instanceof Action.Union
+                        || (step.action() instanceof Action.Each each
+                                && (each.form() instanceof Form.Filter || each.form() instanceof Form.KeyBy));
+                return handsOn && after[step.id()].equals(all) ? takerOfAll(step) : Optional.of(step);
+            }
+        }
+        return Optional.empty();
     }
 
     /**
