@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the {@link SpillTrials} on ten times the heap of 256 MiB, which needs 15 GB of disk. */
 @Tag("faults")
-class SpillsTest {
+class LargerThanHeapTest {
     private static final long ROWS = (Long.getLong("rondo.heaps", 10) << 28) / SpillTrials.ROW_BYTES;
 
     @TempDir
