@@ -12,6 +12,7 @@ import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
@@ -282,7 +283,7 @@ class CodecsTest {
     @Test
     void derivedNumbersOptionalsAndArraysComeBackExactly() {
         Codec<Derived> codec = Codecs.value(Derived.class);
-        Derived derived = new Derived(0, 0, 1_000_000, Optional.of(1L), new double[] {1}, new Date(0));
+        Derived derived = new Derived(0, 0, 1_000_000, Optional.of(1L), new double[] {1}, Date.from(Instant.EPOCH));
         assertEquals(derived.all(), decode(codec, encode(codec, derived)).all());
         for (int tenths = 0; tenths < 1000; tenths++) {
             Hundredths percent = new Hundredths(tenths / 10.0);

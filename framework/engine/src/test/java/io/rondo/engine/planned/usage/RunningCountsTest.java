@@ -207,14 +207,14 @@ class RunningCountsTest {
             return scratch.get(scratch.size() - 1);
         });
         functions.put("a builder", line -> {
-            text.setLength(0);
+            text.delete(0, Integer.MAX_VALUE);
             return text.append(line).reverse().toString();
         });
         functions.put("made at the first call", line -> {
             if (lazy[0] == null) {
                 lazy[0] = new StringBuilder();
             }
-            return lazy[0].replace(0, lazy[0].length(), line).toString();
+            return lazy[0].replace(0, Integer.MAX_VALUE, line).toString();
         });
         functions.put("fields that are set once", line -> {
             if (!holder.ready) {
