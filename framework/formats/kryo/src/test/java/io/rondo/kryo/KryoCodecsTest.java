@@ -10,8 +10,11 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +94,22 @@ class KryoCodecsTest {
         IllegalPlan refused = assertThrows(IllegalPlan.class, () -> Codecs.value(Holder.class));
         assertTrue(refused.getMessage().contains("Holder"), refused::getMessage);
         assertTrue(refused.getMessage().contains("java.lang.Thread"), refused::getMessage);
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Derived(double[] doubled, Date due) {
+        Derived {
+            doubled = Arrays.stream(doubled).map(x -> 2 * x).toArray();
+            due = Date.from(due.toInstant().plusSeconds(1));
+        }
+    }
+
+    @Test
+    void aConstructorDerivesAnArrayOrADateOnce() {
+        Codec<Derived> codec = Codecs.value(Derived.class);
+        Derived moved = codec.decode(codec.encode(new Derived(new double[] {1}, Date.from(Instant.EPOCH))));
+
+        assertEquals(2, moved.doubled[0]);
+        assertEquals(Instant.ofEpochSecond(1), moved.due.toInstant());
     }
 }

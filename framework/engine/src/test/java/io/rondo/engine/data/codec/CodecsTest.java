@@ -12,9 +12,7 @@ import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.Instant;
 import java.util.Arrays;
-import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -254,18 +252,17 @@ class CodecsTest {
     }
 
     @SuppressWarnings("ArrayRecordComponent")
-    record Derived(double inverse, double negated, float next, Optional<Long> cents, double[] doubled, Date due) {
+    record Derived(double inverse, double negated, float next, Optional<Long> cents, byte[] doubled) {
         Derived {
             inverse = 1 / inverse;
             negated = -negated;
             next += 1;
             cents = cents.map(whole -> whole * 100);
-            doubled = Arrays.stream(doubled).map(x -> 2 * x).toArray();
-            due = Date.from(due.toInstant().plusSeconds(1));
+            doubled = new byte[] {(byte) (2 * doubled[0])};
         }
 
         List<Object> all() {
-            return List.of(inverse, negated, next, cents, Arrays.toString(doubled), due);
+            return List.of(inverse, negated, next, cents, Arrays.toString(doubled));
         }
     }
 
@@ -283,7 +280,7 @@ class CodecsTest {
     @Test
     void derivedNumbersOptionalsAndArraysComeBackExactly() {
         Codec<Derived> codec = Codecs.value(Derived.class);
-        Derived derived = new Derived(0, 0, 1_000_000, Optional.of(1L), new double[] {1}, Date.from(Instant.EPOCH));
+        Derived derived = new Derived(0, 0, 1_000_000, Optional.of(1L), new byte[] {1});
         assertEquals(derived.all(), decode(codec, encode(codec, derived)).all());
         for (int tenths = 0; tenths < 1000; tenths++) {
             Hundredths percent = new Hundredths(tenths / 10.0);
