@@ -23,7 +23,6 @@ public record JobRequest(
         long splitBytes,
         ReducerCount reducers,
         String user) {
-
     /**
      * A program of this class path, with what {@code bin/submit} would be given for it.
      *

@@ -86,7 +86,6 @@ public final class PositionFormat {
     }
 
     private static byte[] checksumLine(byte[] lines, int length) {
-
         return ("crc32c\t" + HexFormat.of().toHexDigits(Crc32c.of(lines, 0, length)) + "\n").getBytes(UTF_8);
     }
 

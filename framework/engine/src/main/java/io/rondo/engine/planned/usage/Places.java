@@ -28,6 +28,7 @@ final class Places {
 
     private final Set<String> carrying = new HashSet<>();
     private final Set<String> scratch = new HashSet<>();
+    private final Set<String> reset = new HashSet<>();
 
     /** For the first reading, which suspects all places. */
     Places() {
@@ -57,13 +58,22 @@ final class Places {
     }
 
     /** A call leaves something there that a later call could tell from what it would have put there itself. */
-    void carries(String place) {
+    void markCarrying(String place) {
         carrying.add(place);
     }
 
     /** The place is used as a cache or a buffer is, whatever else is done to it. */
-    void isScratch(String place) {
+    void markScratch(String place) {
         scratch.add(place);
+    }
+
+    /** Some method gives the place a new beginning. */
+    void markReset(String place) {
+        reset.add(place);
+    }
+
+    boolean wasReset(String place) {
+        return reset.contains(place);
     }
 
     /** For a reading that suspects only what this one has confirmed. Empty if it has confirmed all its suspects. */

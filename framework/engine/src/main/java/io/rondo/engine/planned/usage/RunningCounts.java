@@ -11,20 +11,16 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -51,7 +47,6 @@ import org.objectweb.asm.tree.analysis.BasicValue;
  */
 public final class RunningCounts extends BasicInterpreter {
     private static final Pattern REPORTING = Pattern.compile("print.*|log|trace|debug|info|warn.*|fine.*");
-    private static final Pattern FILLING = Pattern.compile("fill|setAll|arraycopy|get(Chars|Bytes)?|read\\w*");
     private static final Pattern VALUE = Pattern.compile("\\w|Ljava/(lang/(String|Long|Integer|Double)|math/\\w+);");
 
     /** The program's own classes share the first two parts of their packages. What libraries count is their own affair. */
@@ -69,42 +64,23 @@ public final class RunningCounts extends BasicInterpreter {
 
     private final Pass pass;
     private final Class<?> owner;
-    private final InsnList code;
+    private final Accesses accesses;
     private final Iterator<? extends BasicValue> parameters;
 
-    /** Null in the function itself. */
-    private final Site caller;
-
-    private final Set<Reset> resets = new HashSet<>();
     private boolean inResult;
     private boolean inBranch;
     private boolean reports;
     private String placeReturned;
 
-    /**
-     * One reading of a function.
-     *
-     * @param reset the places that any method gives a new beginning
-     */
-    private record Pass(
-            String domain,
-            List<Object> held,
-            Places places,
-            Set<String> reset,
-            Map<List<Object>, RunningCounts> methods) {}
+    /** One reading of a function. */
+    private record Pass(String domain, List<Object> held, Places places, Map<List<Object>, RunningCounts> methods) {}
 
-    private record Site(RunningCounts method, AbstractInsnNode instruction) {}
-
-    /** It covers all places whose names begin with this one's. */
-    private record Reset(String place, int index) {}
-
-    private RunningCounts(Pass pass, Callee method, List<? extends BasicValue> arguments, Site caller) {
+    private RunningCounts(Pass pass, Callee method, List<? extends BasicValue> arguments, Accesses.Site caller) {
         super(ASM9);
         this.pass = pass;
         this.owner = method.owner();
-        this.code = method.code().instructions;
+        this.accesses = new Accesses(pass.places, method.code().instructions, caller);
         this.parameters = arguments.iterator();
-        this.caller = caller;
     }
 
     /** @param function one of a step's, or an array of them */
@@ -144,13 +120,13 @@ public final class RunningCounts extends BasicInterpreter {
             return false;
         }
         List<Mark> captured = IntStream.range(0, held.size())
-                .mapToObj(i -> Mark.held((isVariable(held.get(i)) ? VARIABLE : "captured ") + i + ";"))
+                .mapToObj(i -> Mark.held((isVariable(held.get(i)) ? VARIABLE : Accesses.CAPTURED) + i + ";"))
                 .toList();
         for (Optional<Places> places = Optional.of(new Places());
                 places.isPresent();
                 places = places.get().narrowed()) {
             String name = Type.getInternalName(body.owner());
-            Pass pass = new Pass(domain(name), held, places.get(), new HashSet<>(), new HashMap<>());
+            Pass pass = new Pass(domain(name), held, places.get(), new HashMap<>());
             RunningCounts marks = new RunningCounts(pass, body, captured, null);
             new Analyzer<>(marks).analyze(name, body.code());
             if (!marks.givesCount()) {
@@ -206,54 +182,8 @@ public final class RunningCounts extends BasicInterpreter {
 
     private BasicValue readField(AbstractInsnNode access, BasicValue plain) {
         return VALUE.matcher(((FieldInsnNode) access).desc).matches()
-                ? read(placeOfField(access), access, plain)
+                ? accesses.read(placeOfField(access), access, plain)
                 : Mark.held(placeOfField(access));
-    }
-
-    private BasicValue read(String place, AbstractInsnNode at, BasicValue plain) {
-        BasicValue value = plain != null && plain.isReference() ? Mark.held(place) : plain;
-        return remembers(place, at) ? counted(value) : value;
-    }
-
-    private boolean remembers(String place, AbstractInsnNode at) {
-        return pass.places.isSuspect(place)
-                && !(caller != null && pass.reset.contains(place))
-                && !isResetBefore(place, at);
-    }
-
-    private void write(String place, AbstractInsnNode at, BasicValue value) {
-        if (isCount(value)) {
-            pass.places.carries(place);
-        } else {
-            reset(place, at);
-        }
-    }
-
-    private void reset(String place, AbstractInsnNode at) {
-        pass.reset.add(place);
-        resets.add(new Reset(place, code.indexOf(at)));
-    }
-
-    /** Whether each way to an instruction passes a reset: one stands before it, and no jump lands between the two. */
-    private boolean isResetBefore(String place, AbstractInsnNode at) {
-        int end = code.indexOf(at);
-        return resets.stream()
-                        .anyMatch(reset -> place.startsWith(reset.place)
-                                && reset.index < end
-                                && targetsOfJumpsBefore(reset.index)
-                                        .noneMatch(target -> target > reset.index && target <= end))
-                || (caller != null && caller.method.isResetBefore(place, caller.instruction));
-    }
-
-    private boolean isUnconditional(AbstractInsnNode at) {
-        return targetsOfJumpsBefore(code.indexOf(at)).findAny().isEmpty()
-                && (caller == null || caller.method.isUnconditional(caller.instruction));
-    }
-
-    private IntStream targetsOfJumpsBefore(int end) {
-        return IntStream.range(0, end)
-                .filter(i -> code.get(i) instanceof JumpInsnNode)
-                .map(i -> code.indexOf(((JumpInsnNode) code.get(i)).label));
     }
 
     @Override
@@ -287,7 +217,7 @@ public final class RunningCounts extends BasicInterpreter {
         BasicValue plain = super.unaryOperation(instruction, value);
         int opcode = instruction.getOpcode();
         if (opcode == PUTSTATIC) {
-            write(placeOfField(instruction), instruction, value);
+            accesses.write(placeOfField(instruction), instruction, value);
         } else if (opcode == CHECKCAST && value instanceof Mark) {
             return value;
         } else if (opcode == GETFIELD && placeOf(value) != null) {
@@ -304,10 +234,10 @@ public final class RunningCounts extends BasicInterpreter {
         BasicValue plain = super.binaryOperation(instruction, first, second);
         int opcode = instruction.getOpcode();
         if (opcode == PUTFIELD && placeOf(first) != null) {
-            write(placeOfField(instruction), instruction, second);
+            accesses.write(placeOfField(instruction), instruction, second);
             return null;
         } else if (opcode >= IALOAD && opcode <= SALOAD && placeOf(first) != null) {
-            plain = read(placeOfElement(first, second), instruction, plain);
+            plain = accesses.read(placeOfElement(first, second), instruction, plain);
         }
         return isCount(first) || isCount(second) ? derived(instruction, plain) : plain;
     }
@@ -320,11 +250,11 @@ public final class RunningCounts extends BasicInterpreter {
             inBranch |= isCount(element); // as the arguments of a format are
             return null;
         }
-        write(placeOfElement(array, index), instruction, element);
+        accesses.write(placeOfElement(array, index), instruction, element);
         if (placeOf(array).startsWith(VARIABLE)) {
-            pass.places.carries(placeOfElement(array, index));
+            pass.places.markCarrying(placeOfElement(array, index));
         } else if (!isCount(element)) {
-            pass.places.isScratch(Places.contentOf(placeOf(array)));
+            pass.places.markScratch(Places.contentOf(placeOf(array)));
         }
         return null;
     }
@@ -352,9 +282,9 @@ public final class RunningCounts extends BasicInterpreter {
                 && call.getOpcode() != INVOKESTATIC
                 && !arguments.isEmpty()
                 && placeOf(arguments.get(0)) != null) {
-            return callContainer(call, at, arguments, plain);
+            return accesses.callContainer(call, at, arguments, plain);
         } else if (call.owner.startsWith("java/")) {
-            takesCount |= handOver(call, at, arguments);
+            takesCount |= accesses.handOver(call, at, arguments);
         }
         reports |= REPORTING.matcher(call.name).matches();
         inResult |= takesCount && call.name.equals("<init>");
@@ -368,66 +298,6 @@ public final class RunningCounts extends BasicInterpreter {
         return takesCount ? counted(plain) : plain;
     }
 
-    /** Returns whether the JDK gets a container that remembers. It may also fill an array. */
-    private boolean handOver(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
-        boolean remembers = false;
-        for (String place :
-                arguments.stream().map(Mark::placeOf).filter(Objects::nonNull).toList()) {
-            if (FILLING.matcher(call.name).matches()) {
-                reset(place + "[", at);
-                pass.places.isScratch(Places.contentOf(place));
-            }
-            remembers |= remembers(Places.contentOf(place), at);
-        }
-        return remembers;
-    }
-
-    private BasicValue callContainer(
-            MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments, BasicValue plain) {
-        String container = placeOf(arguments.get(0));
-        String content = Places.contentOf(container);
-        BasicValue result = read(content, at, plain);
-        BasicValue last = arguments.get(arguments.size() - 1);
-        if (call.name.matches("clear|reset") && arguments.size() == 1) {
-            reset(container, at);
-            pass.reset.add(content);
-            pass.places.isScratch(container + Places.SIZE);
-        } else if (call.owner.endsWith("Map")) {
-            return callMap(call.name, at, container, last, result);
-        } else if (Places.changes(call.name)) {
-            pass.places.carries(content);
-            if (call.name.equals("set") && call.owner.contains("/Atomic")) {
-                write(content, at, last);
-            }
-        }
-        return result;
-    }
-
-    /** A map is a cache if it gets only values of its own keys, only where it lacks them, and gives them back. */
-    private BasicValue callMap(String method, AbstractInsnNode at, String map, BasicValue last, BasicValue result) {
-        Places places = pass.places;
-        if (method.startsWith("get")) {
-            places.isScratch(map + Places.KEYS);
-        } else if (method.equals("remove")) {
-            places.isScratch(map + Places.SIZE);
-        } else if (method.matches("containsKey|size")) {
-            return remembers(map + (method.equals("size") ? Places.SIZE : Places.KEYS), at) ? counted(result) : result;
-        } else if (Places.changes(method) || method.equals("computeIfAbsent")) {
-            places.carries(map + Places.KEYS);
-            places.carries(map + Places.SIZE);
-            boolean onlyStores = method.equals("computeIfAbsent")
-                    || (method.startsWith("put") && at.getNext().getOpcode() == POP);
-            boolean replaces = method.equals("put") && isUnconditional(at);
-            if (!onlyStores || replaces || isCount(last)) {
-                places.carries(Places.contentOf(map));
-            }
-            if (onlyStores && replaces && !isCount(last)) {
-                reset(Places.contentOf(map), at);
-            }
-        }
-        return result;
-    }
-
     /** Null if the method cannot be read. */
     private RunningCounts follow(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
         try {
@@ -435,7 +305,7 @@ public final class RunningCounts extends BasicInterpreter {
             if (method == null || pass.methods.size() > MAX_METHODS) {
                 return null;
             }
-            RunningCounts called = new RunningCounts(pass, method, arguments, new Site(this, at));
+            RunningCounts called = new RunningCounts(pass, method, arguments, new Accesses.Site(accesses, at));
             RunningCounts known = pass.methods.putIfAbsent(List.of(method, List.copyOf(arguments)), called);
             if (known == null) {
                 new Analyzer<>(called).analyze(Type.getInternalName(method.owner()), method.code());

@@ -27,6 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** A function that remembers records needs one task; one with a cache or a scratch object must keep all its tasks. */
 class RunningCountsTest {
+    private static final Set<String> WORDS = new HashSet<>();
+    private static final Map<String, Integer> WEIGHTS = new ConcurrentHashMap<>();
+    private static final AtomicBoolean READY = new AtomicBoolean();
+    private static final AtomicLong LINES = new AtomicLong();
+
     private final Map<String, Function1<String, ?>> functions = new LinkedHashMap<>();
 
     static final class Holder {
@@ -136,6 +141,11 @@ class RunningCountsTest {
         functions.put(
                 "in an inner method reference",
                 line -> Stream.of(line.split(" ", -1)).filter(set::add).count());
+        functions.put("a static set", line -> WORDS.add(line));
+        functions.put("a static counter", line -> {
+            LINES.incrementAndGet();
+            return LINES.get();
+        });
         functions.put("a box", line -> ++boxed[0]);
         functions.put("a header", line -> {
             if (first[0]) {
@@ -222,6 +232,28 @@ class RunningCountsTest {
                 holder.ready = true;
             }
             return line.matches(holder.pattern);
+        });
+        functions.put("a static set that is loaded late", line -> {
+            if (WORDS.isEmpty()) {
+                WORDS.add("the");
+                Stream.of("a", "an").forEach(WORDS::add);
+            }
+            return WORDS.contains(line);
+        });
+        functions.put("a static map that is loaded once", line -> {
+            if (READY.compareAndSet(false, true)) {
+                WEIGHTS.put("the", 1);
+                WEIGHTS.merge("a", 1, Integer::sum);
+            }
+            return WEIGHTS.containsKey(line);
+        });
+        functions.put("a cache for several threads", line -> {
+            Integer known = cache.get(line);
+            if (known == null) {
+                Integer others = cache.putIfAbsent(line, line.length());
+                known = others == null ? line.length() : others;
+            }
+            return known;
         });
         functions.put("a buffer that grows", line -> {
             if (holder.buffer.length < line.length()) {
