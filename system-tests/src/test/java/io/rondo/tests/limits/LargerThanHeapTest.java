@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the {@link SpillTrials} on ten times the heap of 256 MiB, which needs 15 GB of disk. */
+/** Runs the {@link SpillTrials} on ten times the heap of 256 MiB. */
 @Tag("faults")
 class LargerThanHeapTest {
-    private static final long ROWS = (Long.getLong("rondo.heaps", 10) << 28) / SpillTrials.ROW_BYTES;
+    private static final long ROWS = 10 * (256L << 20) / SpillTrials.ROW_BYTES;
 
     @TempDir
     static Path inputs;
