@@ -11,7 +11,8 @@ public interface BatchWriter {
     /**
      * Appends rows, none of which is null. The caller may use all arrays again afterwards.
      *
-     * @param components a column for each component of the record class that the output was opened for
+     * @param components a column for each component of the record class that the output was opened for; any may
+     *     be {@linkplain Column#compact compact}
      * @param rows begins with the {@code count} rows to write, in their order
      */
     void write(Column[] components, int[] rows, int count) throws IOException;

@@ -2,14 +2,20 @@ package io.rondo.engine.data.batch;
 
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The values of one component for many rows, in an array. Primitives and their boxes are in {@link #numbers}, and all
- * other types in {@link #objects}. A column comes with a list of the rows that count; the others hold anything.
+ * other types in {@link #objects}, unless the column is {@link #compact}. A column comes with a list of the rows that
+ * count; the others hold anything.
  */
 public final class Column {
     /** The most rows of a batch. Sixteen columns of numbers then take 128 KiB, and stay in a core's own cache. */
     public static final int BATCH_ROWS = 1024;
+
+    /** The list of a batch that has all rows from the first. Nobody may change it. */
+    @SuppressWarnings("MutablePublicArray")
+    public static final int[] ALL_ROWS = IntStream.range(0, BATCH_ROWS).toArray();
 
     /**
      * Null in a column of objects. Whole numbers and chars are widened, and a boolean is 0 or 1. A double is its raw
@@ -24,10 +30,17 @@ public final class Column {
     public boolean[] nulls;
 
     /**
-     * Null unless the column is packed. Then its values are encodings in these bytes, and each of its {@link #numbers}
-     * is the {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a sorted shuffle.
+     * Null unless the column is packed, or compact text. Then its values are in these bytes, and each of its
+     * {@link #numbers} is the {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a
+     * sorted shuffle.
      */
     public ByteOutput packed;
+
+    /** Null unless the numbers stand for objects. Any batch of such a type may come in either form. */
+    public Compact compact;
+
+    /** Has the objects that {@link #asObjects} has made last. */
+    private Column expanded;
 
     /** Where an encoding starts, in the upper half, and its length, in the lower. */
     public static long span(int start, int end) {
@@ -53,6 +66,39 @@ public final class Column {
 
     public static Column ofObjects(int rows) {
         return new Column(null, new Object[rows]);
+    }
+
+    public static Column ofCompact(Compact form, int rows) {
+        Column column = ofNumbers(rows);
+        column.compact = form;
+        column.packed = form == Compact.TEXT ? new ByteOutput(rows) : null;
+        return column;
+    }
+
+    /** A column of this one's form. */
+    public Column alike(int rows) {
+        return compact != null ? ofCompact(compact, rows) : numbers != null ? ofNumbers(rows) : ofObjects(rows);
+    }
+
+    /** Itself, unless it is compact. Then it is one of objects that has the listed rows, until the next call. */
+    public Column asObjects(int[] rows, int count) {
+        if (compact == null) {
+            return this;
+        }
+        expanded = expanded != null && expanded.capacity() == capacity() ? expanded : ofObjects(capacity());
+        for (int i = 0; i < count; i++) {
+            expanded.objects[rows[i]] = compact.get(this, rows[i]);
+        }
+        return expanded;
+    }
+
+    /** The same for several, of which some may be missing. */
+    public static Column[] asObjects(Column[] columns, int[] rows, int count) {
+        Column[] all = new Column[columns.length];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = columns[i] == null ? null : columns[i].asObjects(rows, count);
+        }
+        return all;
     }
 
     /** A column for a component of this type. */
@@ -105,6 +151,30 @@ public final class Column {
         return (char) number;
     }
 
+    /**
+     * Brings elements into the cache, in a loop so short that the processor waits for many at once. The caller must store
+     * the result, or the compiler drops the loop.
+     */
+    public static long readAhead(long[] numbers, int[] rows, int count) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += numbers[rows[i]];
+        }
+        return sum;
+    }
+
+    /** The same for the listed rows of this column. */
+    public long readAhead(int[] rows, int count) {
+        if (numbers != null) {
+            return readAhead(numbers, rows, count);
+        }
+        long present = 0;
+        for (int i = 0; i < count; i++) {
+            present += objects[rows[i]] == null ? 0 : 1;
+        }
+        return present;
+    }
+
     public int capacity() {
         return numbers != null ? numbers.length : objects.length;
     }
@@ -128,7 +198,7 @@ public final class Column {
         }
     }
 
-    /** Sets a value of any type, or null. */
+    /** Sets a value of any type, or null, in a column that is not compact. */
     public void set(int row, Object value) {
         if (numbers == null) {
             objects[row] = value;
@@ -139,12 +209,29 @@ public final class Column {
         }
     }
 
+    /** Copies the listed rows of a column of the same form to the listed places. Spans are copied as they are. */
+    public void copy(Column source, int[] rows, int[] places, int count) {
+        if (numbers == null) {
+            for (int i = 0; i < count; i++) {
+                objects[places[i]] = source.objects[rows[i]];
+            }
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            numbers[places[i]] = source.numbers[rows[i]];
+        }
+        nulls = nulls == null && source.nulls != null ? new boolean[numbers.length] : nulls;
+        for (int i = 0; nulls != null && i < count; i++) {
+            nulls[places[i]] = source.nulls != null && source.nulls[rows[i]];
+        }
+    }
+
     /** A value as an object. The type is that of the box if the column holds numbers. */
     public Object get(int row, Class<?> type) {
         if (numbers == null) {
             return objects[row];
         }
-        return isNull(row) ? null : box(numbers[row], type);
+        return compact != null ? compact.get(this, row) : isNull(row) ? null : box(numbers[row], type);
     }
 
     /** Replaces the arrays by copies with another number of rows. */

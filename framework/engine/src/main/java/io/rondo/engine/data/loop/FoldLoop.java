@@ -18,6 +18,11 @@ public abstract class FoldLoop {
     int waiting;
 
     private int size;
+    private int capacity;
+    private Column[] columns;
+
+    /** The same without the column that marks null records, which would cost a cache miss for each row. */
+    private Column[] merging;
     /** No group below this number waits. */
     int started;
 
@@ -59,13 +64,32 @@ public abstract class FoldLoop {
         size = 0;
     }
 
+    /** Takes the columns of the states, before each run. */
+    public final void bind(Column[] stateColumns, boolean areRecords, int rows) {
+        columns = stateColumns;
+        capacity = rows;
+        merging = columns.clone();
+        if (areRecords) {
+            merging[merging.length - 1] = null;
+        }
+    }
+
     /** @param groups the group of each of the rows */
     public final void run(int[] rows, int[] groups, int count, Cursor cursor) throws Exception {
         if (waiting == 0) {
+            use(merging);
             merge(rows, groups, count, cursor);
         } else {
-            merge(otherRows, otherGroups, begin(rows, groups, count, cursor), cursor);
+            use(columns);
+            int others = begin(rows, groups, count, cursor);
+            use(merging);
+            merge(otherRows, otherGroups, others, cursor);
         }
+    }
+
+    private void use(Column[] chosen) {
+        states.bind(chosen);
+        merged.bind(chosen, capacity);
     }
 
     /** Takes the rows whose groups have no state yet. Lists the others, and returns how many they are. */

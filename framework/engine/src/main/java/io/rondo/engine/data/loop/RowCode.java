@@ -3,6 +3,7 @@ package io.rondo.engine.data.loop;
 import static org.objectweb.asm.Opcodes.*;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import org.objectweb.asm.ClassWriter;
@@ -67,7 +68,10 @@ final class RowCode {
 
     /** Whether the code differs from that for a column of any objects. */
     static boolean namesType(Shape shape) {
-        return shape.isRecord() || shape.width() == 0 || Column.holdsNumbers(shape.type());
+        return shape.isRecord()
+                || shape.width() == 0
+                || Column.holdsNumbers(shape.type())
+                || Compact.of(shape.type()) != null;
     }
 
     static byte[] getter(Shape shape) {
@@ -98,6 +102,8 @@ final class RowCode {
                 bindField(i, "array", holdsNumbers(i) ? "numbers" : "objects", arrayType(i));
                 if (isBox(i)) {
                     bindField(i, "nulls", "nulls", NULLS);
+                } else if (reads && mayBeCompact(i)) {
+                    bindField(i, "column", null, COLUMN_FIELD);
                 }
             }
         }
@@ -142,7 +148,12 @@ final class RowCode {
     }
 
     private void jumpUnlessNull(int column, Label target) {
-        if (!holdsNumbers(column)) {
+        if (mayBeCompact(column)) {
+            loadField("column", column, COLUMN_FIELD);
+            code.visitVarInsn(ILOAD, ROW);
+            code.visitMethodInsn(INVOKEVIRTUAL, COLUMN, "isNull", "(I)Z", false);
+            code.visitJumpInsn(IFEQ, target);
+        } else if (!holdsNumbers(column)) {
             loadElement("array", column, OBJECTS, AALOAD);
             code.visitJumpInsn(IFNONNULL, target);
         } else if (isMarker(column)) {
@@ -188,6 +199,8 @@ final class RowCode {
         Class<?> declared = shape.columns().get(column);
         if (!shape.has(column)) {
             code.visitInsn(zeroOf(declared));
+        } else if (mayBeCompact(column)) {
+            loadEitherForm(column, declared);
         } else if (!holdsNumbers(column)) {
             loadElement("array", column, OBJECTS, AALOAD);
             if (shape.isRecord()) {
@@ -206,6 +219,31 @@ final class RowCode {
             callStatic(declared, "valueOf", declared, primitive(column));
             code.visitLabel(done);
         }
+    }
+
+    /** {@code array != null ? (String) array[row] : Compact.getString(column, row)} */
+    private void loadEitherForm(int column, Class<?> declared) {
+        Label compact = new Label();
+        Label done = new Label();
+        loadField("array", column, OBJECTS);
+        code.visitJumpInsn(IFNULL, compact);
+        loadElement("array", column, OBJECTS, AALOAD);
+        code.visitTypeInsn(CHECKCAST, Type.getInternalName(declared));
+        code.visitJumpInsn(GOTO, done);
+        code.visitLabel(compact);
+        loadField("column", column, COLUMN_FIELD);
+        code.visitVarInsn(ILOAD, ROW);
+        code.visitMethodInsn(
+                INVOKESTATIC,
+                Type.getInternalName(Compact.class),
+                "get" + declared.getSimpleName(),
+                "(" + COLUMN_FIELD + "I)" + Type.getDescriptor(declared),
+                false);
+        code.visitLabel(done);
+    }
+
+    private boolean mayBeCompact(int column) {
+        return Compact.of(shape.columns().get(column)) != null;
     }
 
     private static int zeroOf(Class<?> type) {

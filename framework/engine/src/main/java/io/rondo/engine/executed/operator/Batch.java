@@ -7,7 +7,6 @@ import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.executed.table.TextKeys;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Records on their way from one step to the next. A step that drops some passes on the same columns with a shorter
@@ -16,9 +15,6 @@ import java.util.stream.IntStream;
  * @param rows begins with the {@code count} rows of the records: ascending, and below {@link Column#BATCH_ROWS}
  */
 record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins origins) {
-    /** The list of a batch that has all rows from the first. */
-    static final int[] ALL_ROWS = IntStream.range(0, Column.BATCH_ROWS).toArray();
-
     private static final Column NO_NULL_RECORDS = Column.ofNumbers(Column.BATCH_ROWS);
 
     /** The columns of keys or of values, which a reader may decode only now. */
@@ -34,7 +30,12 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         }
     }
 
+    /** None of these columns is compact. */
     Column[] keys(Shape shape) throws IOException {
+        return Column.asObjects(keysInAnyForm(shape), rows, count);
+    }
+
+    Column[] keysInAnyForm(Shape shape) throws IOException {
         return columns(keys, shape);
     }
 
@@ -70,7 +71,11 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
     }
 
     Batch withValues(Column[] others) {
-        return new Batch(rows, count, keys, Columns.of(others), origins);
+        return withValues(Columns.of(others));
+    }
+
+    Batch withValues(Columns others) {
+        return new Batch(rows, count, keys, others, origins);
     }
 
     Batch withKeysAsValues() {

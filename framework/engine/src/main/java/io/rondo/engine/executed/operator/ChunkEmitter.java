@@ -15,7 +15,7 @@ final class ChunkEmitter {
     private long chunks;
 
     ChunkEmitter(Shape keys, Schema schema, Shuffle shuffle, Emitter<Object, Object> out) {
-        this.scatter = Scatter.ofShuffle(keys, schema, shuffle.partitions() * shuffle.buckets());
+        this.scatter = Scatter.ofShuffle(keys, schema, shuffle.partitions() * shuffle.buckets(), shuffle.compact());
         this.out = out;
     }
 

@@ -97,9 +97,9 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         try {
             host.progress();
             if (count > 0) {
-                sizer.saw(Schema.concat(keys.columns(), values.columns()), Batch.ALL_ROWS, count);
+                sizer.saw(Schema.concat(keys.columns(), values.columns()), Column.ALL_ROWS, count);
                 next.accept(new Batch(
-                        Batch.ALL_ROWS,
+                        Column.ALL_ROWS,
                         count,
                         Batch.Columns.of(keys.columns()),
                         Batch.Columns.of(values.columns()),

@@ -128,7 +128,7 @@ final class FoldSender implements BatchSink {
                         fold.values(),
                         ranking.ranks(),
                         ranked -> table.mergeStates(
-                                Schema.concat(ranked.keys(ranking.ranks()), ranked.values(fold.values())),
+                                Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values())),
                                 ranked.rows(),
                                 ranked.count(),
                                 ranked.enter(host.cursor())));
@@ -138,7 +138,7 @@ final class FoldSender implements BatchSink {
     public void accept(Batch batch) throws Exception {
         int before = table.size();
         table.group(
-                table.comparesBytes() ? batch.keys(fold.keys()) : batch.tableKeys(fold.keys()),
+                table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.tableKeys(fold.keys()),
                 batch.rows(),
                 batch.count(),
                 unsearched == 0);

@@ -20,7 +20,7 @@ final class HeldRecords {
     /** @param partition the one that gets all records of this task */
     static BatchSink sender(
             Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
-        Chunks chunks = new Chunks(Schema.of(layout));
+        Chunks chunks = new Chunks(Schema.of(layout), shuffle.compact());
         return batch -> {
             Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
             out.emit(partition * shuffle.buckets(), chunks.encode(columns, batch.rows(), 0, batch.count()));

@@ -4,13 +4,17 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
+import java.io.IOException;
+import java.util.List;
 
 /**
  * Joins batches of the left side with a table. It looks at their keys first, so the other columns are decoded, and
@@ -22,11 +26,23 @@ final class JoinProbe implements BatchSink {
     private final Action.Join join;
     private final Layouts.Join layout;
     private final BatchHost host;
-    private final RowGetter left;
-    private final RowGetter right;
     private final Results results;
-    private final PairLoop withMatch;
-    private final PairLoop alone;
+
+    /** Null unless the function copies components. */
+    private final PassingColumns passing;
+
+    // The parameters of the function that take each side.
+    private final int leftParameter;
+    private final int rightParameter;
+
+    /** Each is made when it is first needed. */
+    private Calls whole;
+
+    private Calls withoutCopied;
+
+    /** The one of the two for the present batch. */
+    private Calls calls;
+
     private final BatchSink probe;
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int[] matched = new int[Column.BATCH_ROWS];
@@ -45,29 +61,70 @@ final class JoinProbe implements BatchSink {
         this.layout = layout;
         this.host = host;
         this.sizer = new BatchSizer(layout.result().orElseThrow().values());
+        this.leftParameter = join.exchanged() ? 1 : 0;
+        this.rightParameter = 1 - leftParameter;
         if (join.type().filters()) {
-            left = null;
-            right = null;
             results = null;
-            withMatch = null;
-            alone = null;
+            passing = null;
             pairs = null;
             probe = batch -> filter(batch, next);
             return;
         }
-        left = layout.left().values().getter();
-        right = layout.right().values().getter();
-        results = Results.of(layout.result().orElseThrow().values());
-        withMatch = loop(right);
-        alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter()) : null;
+        Shape result = layout.result().orElseThrow().values();
+        Shape left = layout.left().values();
+        Shape right = layout.right().values();
+        results = Results.of(result);
+        passing = PassingColumns.of(
+                        join.result(),
+                        join.exchanged() ? List.of(right, left) : List.of(left, right),
+                        result,
+                        join.type().keepsLeft() ? rightParameter : CopiedComponents.NONE,
+                        results.columns())
+                .orElse(null);
         pairs = new Pairs();
         probe = sizer.around(results.columns(), next, sized -> batch -> join(batch, sized));
     }
 
-    private PairLoop loop(RowGetter matches) {
-        return join.exchanged()
-                ? PairLoop.of(join.result(), matches, left, results.setter())
-                : PairLoop.of(join.result(), left, matches, results.setter());
+    /** The loops that call the function with these components of both sides. */
+    private final class Calls {
+        final Shape leftShape;
+        final RowGetter left;
+        final RowGetter right;
+        final PairLoop withMatch;
+        final PairLoop alone;
+
+        Calls(Shape leftShape, Shape rightShape, RowSetter setter) {
+            this.leftShape = leftShape;
+            left = leftShape.getter();
+            right = rightShape.getter();
+            withMatch = loop(right, setter);
+            alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter(), setter) : null;
+        }
+
+        private PairLoop loop(RowGetter matches, RowSetter setter) {
+            return join.exchanged()
+                    ? PairLoop.of(join.result(), matches, left, setter)
+                    : PairLoop.of(join.result(), left, matches, setter);
+        }
+    }
+
+    /** Chooses and binds the loops for a batch. Returns whether copied components pass the function by. */
+    private boolean prepare(Batch kept) throws IOException {
+        Shape left = layout.left().values();
+        Shape right = layout.right().values();
+        boolean passes = passing != null
+                && !PassingColumns.mayHaveNull(kept, left)
+                && !(right.isRecord() && right.nullsAmong(table.values()) != null);
+        if (passes && withoutCopied == null) {
+            withoutCopied =
+                    new Calls(passing.read(leftParameter, left), passing.read(rightParameter, right), passing.setter());
+        } else if (!passes && whole == null) {
+            whole = new Calls(left, right, results.setter());
+        }
+        calls = passes ? withoutCopied : whole;
+        calls.left.bind(kept.values(calls.leftShape));
+        calls.right.bind(table.values());
+        return passes;
     }
 
     /**
@@ -79,9 +136,6 @@ final class JoinProbe implements BatchSink {
     void use(JoinTable next, JoinType how) {
         table = next;
         type = how;
-        if (right != null) {
-            right.bind(table.values());
-        }
     }
 
     @Override
@@ -120,19 +174,30 @@ final class JoinProbe implements BatchSink {
         if (kept.count() == 0) {
             return;
         }
-        left.bind(kept.values(layout.left().values()));
+        boolean passes = prepare(kept);
         if (!table.isUnique()) {
-            pairs.join(kept, found, next);
+            pairs.join(kept, found, passes, next);
             return;
         }
         for (int i = 0; i < found.count(); i++) {
             buildRows[i] = table.row(matchedKeys[i]);
         }
-        call(withMatch, matched, buildRows, matched, found.count(), kept);
+        call(calls.withMatch, matched, buildRows, matched, found.count(), kept);
         if (kept.count() > found.count()) {
-            call(alone, unmatched, unmatched, unmatched, others(kept, found).count(), kept);
+            call(
+                    calls.alone,
+                    unmatched,
+                    unmatched,
+                    unmatched,
+                    others(kept, found).count(),
+                    kept);
         }
-        next.accept(kept.withValues(results.columns()));
+        if (passes) {
+            passing.gather(
+                    rightParameter, table.values(), buildRows, matched, found.count(), kept.count() > found.count());
+        }
+        next.accept(kept.withValues(
+                passes ? passing.results(leftParameter, kept.values()) : Batch.Columns.of(results.columns())));
     }
 
     private void call(PairLoop loop, int[] leftRows, int[] rightRows, int[] rows, int count, Batch of)
@@ -164,10 +229,12 @@ final class JoinProbe implements BatchSink {
 
         private final ColumnBuffer keys = new ColumnBuffer(layout.left().keys().width(), Column.BATCH_ROWS);
         private Batch source;
+        private boolean passes;
         private int count;
 
-        void join(Batch kept, Batch found, BatchSink next) throws Exception {
+        void join(Batch kept, Batch found, boolean copiesPass, BatchSink next) throws Exception {
             source = kept;
+            passes = copiesPass;
             for (int i = 0, match = 0; i < kept.count(); i++) {
                 int row = kept.rows()[i];
                 if (match < found.count() && matched[match] == row) {
@@ -197,18 +264,26 @@ final class JoinProbe implements BatchSink {
             keys.clear();
             keys.append(source.keys(layout.left().keys()), leftRows, count);
             Batch batch = new Batch(
-                    Batch.ALL_ROWS, count, Batch.Columns.of(keys.columns()), Batch.Columns.of(results.columns()), this);
-            if (type.keepsLeft()) {
-                callFor(withMatch, true, batch);
-                callFor(alone, false, batch);
-            } else {
-                call(withMatch, leftRows, rightRows, Batch.ALL_ROWS, count, batch);
+                    Column.ALL_ROWS,
+                    count,
+                    Batch.Columns.of(keys.columns()),
+                    passes ? passing.results(PassingColumns.NONE, null) : Batch.Columns.of(results.columns()),
+                    this);
+            int matches = choose(true);
+            call(calls.withMatch, chosenLeft, chosenRight, chosenResults, matches, batch);
+            if (passes) {
+                passing.gather(
+                        leftParameter, source.values(layout.left().values()), leftRows, Column.ALL_ROWS, count, false);
+                passing.gather(rightParameter, table.values(), chosenRight, chosenResults, matches, matches < count);
+            }
+            if (matches < count) {
+                call(calls.alone, chosenLeft, chosenRight, chosenResults, choose(false), batch);
             }
             count = 0;
             next.accept(batch);
         }
 
-        private void callFor(PairLoop loop, boolean hasMatch, Batch batch) throws Exception {
+        private int choose(boolean hasMatch) {
             int chosen = 0;
             for (int row = 0; row < count; row++) {
                 chosenLeft[chosen] = leftRows[row];
@@ -216,7 +291,7 @@ final class JoinProbe implements BatchSink {
                 chosenResults[chosen] = row;
                 chosen += (rightRows[row] != NO_MATCH) == hasMatch ? 1 : 0;
             }
-            call(loop, chosenLeft, chosenRight, chosenResults, chosen, batch);
+            return chosen;
         }
 
         @Override

@@ -20,7 +20,7 @@ final class KeyOrigins implements Cursor.Origins {
     Batch batch(Column[] columns, int count) {
         getter.bind(columns);
         Column[] values = Arrays.copyOfRange(columns, keys.width(), columns.length);
-        return new Batch(Batch.ALL_ROWS, count, Batch.Columns.of(columns), Batch.Columns.of(values), this);
+        return new Batch(Column.ALL_ROWS, count, Batch.Columns.of(columns), Batch.Columns.of(values), this);
     }
 
     @Override

@@ -14,6 +14,8 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.usage.CopiedComponents;
+import java.util.List;
 
 /** The steps that work on one record after the other, and keep nothing. */
 record NarrowSteps(Cursor cursor) {
@@ -58,10 +60,18 @@ record NarrowSteps(Cursor cursor) {
 
     BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
         Results results = Results.of(mapped);
-        BatchSink apply = apply(function, values, results);
+        BatchSink whole = apply(function, values, results);
+        PassingColumns passing = PassingColumns.of(
+                        function, List.of(values), mapped, CopiedComponents.NONE, results.columns)
+                .orElse(null);
+        BatchSink rest = passing == null
+                ? null
+                : apply(function, passing.read(0, values), new Results(results.columns, passing.setter()));
         return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
-            apply.accept(batch);
-            sized.accept(batch.withValues(results.columns));
+            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, values);
+            (passes ? rest : whole).accept(batch);
+            sized.accept(
+                    batch.withValues(passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns)));
         });
     }
 

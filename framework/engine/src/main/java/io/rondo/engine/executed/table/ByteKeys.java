@@ -64,6 +64,7 @@ final class ByteKeys implements KeyTable {
     /** The strings that are being searched, as they would be packed. */
     private final Column texts = Column.ofNumbers(Column.BATCH_ROWS);
 
+    private final RecentStrings recent = new RecentStrings();
     private final long[] hashes = new long[READ_AHEAD];
     /** The sum of the slots that were read ahead. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
@@ -104,10 +105,23 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public void add(Column[] batch, int[] rows, int count, int[] found) {
+        if (batch[0].objects != null && recent.isWorthAsking()) {
+            recent.find(
+                    batch[0].objects,
+                    rows,
+                    count,
+                    found,
+                    (others, some, numbers) -> search(batch[0], others, some, numbers));
+        } else {
+            search(batch[0], rows, count, found);
+        }
+    }
+
+    private void search(Column batch, int[] rows, int count, int[] found) {
         for (int from = 0; from < count; from += READ_AHEAD) {
             int some = Math.min(READ_AHEAD, count - from);
             reserve(some);
-            Column keys = packed(batch[0], rows, from, some);
+            Column keys = packed(batch, rows, from, some);
             keys.packed.ensure(INLINE);
             byte[] bytes = keys.packed.bytes;
             for (int i = 0; i < some; i++) {
@@ -130,7 +144,16 @@ final class ByteKeys implements KeyTable {
         out.position = 0;
         for (int i = from; i < from + count; i++) {
             int start = out.position;
-            text.write(keys.objects[rows[i]], out);
+            int row = rows[i];
+            // Only null, and texts that may be all zeros, are encoded as something else than their bytes.
+            if (keys.compact != null
+                    && !keys.isNull(row)
+                    && keys.length(row) > 0
+                    && keys.packed.bytes[keys.start(row)] != 0) {
+                out.write(keys.packed.bytes, keys.start(row), keys.length(row));
+            } else {
+                text.write(keys.get(row, String.class), out);
+            }
             texts.numbers[rows[i]] = Column.span(start, out.position);
         }
         return texts;
@@ -235,6 +258,7 @@ final class ByteKeys implements KeyTable {
     public void clear() {
         Arrays.fill(slots, 0);
 
+        recent.clear();
         known.position = 0;
         size = 0;
     }

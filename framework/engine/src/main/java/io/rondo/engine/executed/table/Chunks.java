@@ -2,6 +2,7 @@ package io.rondo.engine.executed.table;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -10,6 +11,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 
 /**
  * Encodes up to a batch of rows, column after column, to travel or to spill where their order does not matter. The
@@ -17,7 +20,8 @@ import java.util.Arrays;
  *
  * <pre>
  * chunk    rows column... padding:8
- * column   MISSING | VALUES values | NULLABLE isNull:byte... values          only numbers are NULLABLE
+ * column   MISSING | VALUES values | NULLABLE isNull:byte... numbers         only numbers are NULLABLE
+ *          | COMPACT column [bytes]                                          the numbers of a text are its lengths
  * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
  * strings  (slot | SLOTS+slot delimited | NOT_KEPT delimited)...             short ones are repeated by their slot
  * others   delimited...
@@ -34,6 +38,7 @@ public final class Chunks {
     private static final int MISSING = 0;
     private static final int VALUES = 1;
     private static final int NULLABLE = 2;
+    private static final int COMPACT = 3;
 
     /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with NOT_KEPT. */
     private static final int SLOTS = 64;
@@ -54,7 +59,15 @@ public final class Chunks {
     private static final int KEPT_STRINGS = 1 << 10;
 
     private final Schema schema;
-    private final ByteOutput out = new ByteOutput(256);
+    private final boolean mayCompact;
+    private final ByteOutput single = new ByteOutput(256);
+    private ByteOutput out;
+
+    /** A column of a chunk on its way from objects or into a buffer. */
+    private final Map<Compact, Column> passing = new EnumMap<>(Compact.class);
+
+    private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
+    private final ByteOutput texts = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final String[] strings = new String[SLOTS];
@@ -66,27 +79,105 @@ public final class Chunks {
     private int touched;
 
     public Chunks(Schema schema) {
+        this(schema, true);
+    }
+
+    /** @param mayCompact false if a worker of an older release may read the chunks */
+    public Chunks(Schema schema, boolean mayCompact) {
         this.schema = schema;
+        this.mayCompact = mayCompact;
     }
 
     /** Encodes the rows that a part of a list names. The view is valid until the next call. */
     public ByteView encode(Column[] columns, int[] rows, int from, int count) {
-        out.position = 0;
-        out.writeLength(count);
+        begin(count, single);
         for (int i = 0; i < columns.length; i++) {
-            Column column = columns[i];
-            if (column == null) {
-                out.writeByte(MISSING);
-            } else if (column.numbers != null) {
-                writeNumbers(column, rows, from, count);
-            } else {
-                out.writeByte(VALUES);
-                writeObjects(i, column.objects, rows, from, count);
+            write(i, columns[i], rows, from, count, single);
+        }
+        return end(single);
+    }
+
+    /** With {@link #write} and {@link #end}, it makes several chunks at once, one column after the other. */
+    static void begin(int count, ByteOutput chunk) {
+        chunk.position = 0;
+        chunk.writeLength(count);
+    }
+
+    void write(int index, Column column, int[] rows, int from, int count, ByteOutput chunk) {
+        out = chunk;
+        Compact form = mayCompact ? schema.compact(index) : null;
+        if (column == null) {
+            out.writeByte(MISSING);
+        } else if (column.compact != null && form != null) {
+            writeCompact(column, rows, from, count);
+        } else if (column.compact != null) {
+            write(
+                    index,
+                    column.asObjects(Arrays.copyOfRange(rows, from, from + count), count),
+                    rows,
+                    from,
+                    count,
+                    chunk);
+        } else if (column.numbers != null) {
+            writeNumbers(column, rows, from, count);
+        } else if (form != null
+                && !(form == Compact.TEXT && mostlyRepeat(column.objects, rows, from, count))
+                && form.convert(column.objects, rows, from, count, Column.ALL_ROWS, emptied(form))) {
+            writeCompact(passing.get(form), Column.ALL_ROWS, 0, count);
+        } else {
+            out.writeByte(VALUES);
+            writeObjects(index, column.objects, rows, from, count);
+        }
+    }
+
+    static ByteView end(ByteOutput chunk) {
+        chunk.ensure(Long.BYTES);
+        LONGS.set(chunk.bytes, chunk.position, 0L);
+        return new ByteView().set(chunk.bytes, 0, chunk.position + Long.BYTES);
+    }
+
+    private Column emptied(Compact form) {
+        Column column = passing.computeIfAbsent(form, first -> Column.ofCompact(form, Column.BATCH_ROWS));
+        column.nulls = null;
+        if (form == Compact.TEXT) {
+            column.packed = texts;
+            texts.position = 0;
+        }
+        return column;
+    }
+
+    /** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
+    private boolean mostlyRepeat(Object[] objects, int[] rows, int from, int count) {
+        Arrays.fill(strings, null);
+        int sample = Math.min(count, SLOTS / 2);
+        int repeated = 0;
+        for (int i = 0; i < sample; i++) {
+            if (objects[rows[from + i]] instanceof String text && text.length() <= SHORT_STRING) {
+                repeated += text.equals(strings[slotOf(text)]) ? 1 : 0;
+                strings[slotOf(text)] = text;
             }
         }
-        out.ensure(Long.BYTES);
-        LONGS.set(out.bytes, out.position, 0L);
-        return new ByteView().set(out.bytes, 0, out.position + Long.BYTES);
+        return repeated > sample / 4;
+    }
+
+    private void writeCompact(Column column, int[] rows, int from, int count) {
+        out.writeByte(COMPACT);
+        int before = out.position;
+        if (column.compact != Compact.TEXT) {
+            writeNumbers(column, rows, from, count);
+            objectBytes += Schema.weighEncoded(count, out.position - before);
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            numbers[i] = column.length(rows[from + i]);
+        }
+        writeGathered(column.nulls, rows, from, count);
+        before = out.position;
+        byte[] bytes = column.packed.bytes;
+        for (int i = 0; i < count; i++) {
+            out.write(bytes, numbers[i] == 0 ? 0 : column.start(rows[from + i]), (int) numbers[i]);
+        }
+        objectBytes += count * Schema.weigh("") + out.position - before;
     }
 
     private void writeNumbers(Column column, int[] rows, int from, int count) {
@@ -94,15 +185,24 @@ public final class Chunks {
         for (int i = 0; i < count; i++) {
             numbers[i] = source[rows[from + i]];
         }
+        writeGathered(column.nulls, rows, from, count);
+    }
+
+    /** Writes {@link #numbers}, and makes those of null rows 0. */
+    private void writeGathered(boolean[] nulls, int[] rows, int from, int count) {
         boolean nullable = false;
-        for (int i = 0; column.nulls != null && i < count && !nullable; i++) {
-            nullable = column.nulls[rows[from + i]];
+        for (int i = 0; nulls != null && i < count && !nullable; i++) {
+            nullable = nulls[rows[from + i]];
         }
         out.writeByte(nullable ? NULLABLE : VALUES);
-        for (int i = 0; nullable && i < count; i++) {
-            boolean isNull = column.nulls[rows[from + i]];
-            out.writeByte(isNull ? 1 : 0);
-            numbers[i] = isNull ? 0 : numbers[i];
+        if (nullable) {
+            out.ensure(count);
+            for (int i = 0; i < count; i++) {
+                int isNull = nulls[rows[from + i]] ? 1 : 0;
+                out.bytes[out.position + i] = (byte) isNull;
+                numbers[i] &= isNull - 1;
+            }
+            out.position += count;
         }
         pack(count);
     }
@@ -164,10 +264,14 @@ public final class Chunks {
         }
     }
 
+    private static int slotOf(String text) {
+        return (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1);
+    }
+
     /** Returns whether it is a repetition. */
     private boolean writeString(String text, boolean keeps, Delimited<Object> codec) {
         boolean isShort = keeps && text != null && text.length() <= SHORT_STRING;
-        int slot = isShort ? (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1) : 0;
+        int slot = isShort ? slotOf(text) : 0;
         if (isShort && text.equals(strings[slot])) {
             out.writeByte(slot);
             return true;
@@ -193,14 +297,18 @@ public final class Chunks {
 
     /** Appends a chunk's rows, with as many of their first columns as the schema has. */
     public void decode(ByteView chunk, ColumnBuffer target) {
-        decode(chunk, target, target.extend(rowsOf(chunk)));
+        decode(chunk, target, target.extend(rowsOf(chunk)), true);
+        target.settle();
     }
 
-    /** The same, into rows that the target has already. */
+    /** The same, into rows that the target has already. No column becomes compact. */
     public void decode(ByteView chunk, ColumnBuffer target, int at) {
+        decode(chunk, target, at, false);
+    }
+
+    private void decode(ByteView chunk, ColumnBuffer target, int at, boolean appends) {
         in.reset(chunk.bytes, chunk.offset, chunk.length);
         int count = in.readLength();
-
         for (int i = 0; i < schema.width(); i++) {
             int form = in.bytes[in.position++];
             if (form == MISSING) {
@@ -208,10 +316,38 @@ public final class Chunks {
             } else if (Column.holdsNumbers(schema.type(i))) {
                 readNulls(target.nulls(i, form == NULLABLE), at, count, form == NULLABLE);
                 unpack(target.column(i, true).numbers, at, count);
+            } else if (form == COMPACT && appends) {
+                target.append(i, readCompact(schema.compact(i), count), Column.ALL_ROWS, count, at);
+            } else if (form == COMPACT) {
+                Column objects = readCompact(schema.compact(i), count).asObjects(Column.ALL_ROWS, count);
+                System.arraycopy(objects.objects, 0, target.column(i, false).objects, at, count);
+            } else if (appends && schema.compact(i) != null) {
+                readObjects(i, decoded.objects, 0, count);
+                target.append(i, decoded, Column.ALL_ROWS, count, at);
             } else {
                 readObjects(i, target.column(i, false).objects, at, count);
             }
         }
+    }
+
+    /** The spans of a text point into the chunk. */
+    private Column readCompact(Compact form, int count) {
+        Column column = emptied(form);
+        boolean nullable = in.bytes[in.position++] == NULLABLE;
+        column.nulls = nullable ? new boolean[Column.BATCH_ROWS] : null;
+        readNulls(column.nulls, 0, count, nullable);
+        unpack(column.numbers, 0, count);
+        if (form == Compact.TEXT) {
+            column.packed = new ByteOutput(in.bytes, in.limit, in.limit);
+            int start = in.position;
+            for (int row = 0; row < count; row++) {
+                int end = start + (int) column.numbers[row];
+                column.numbers[row] = Column.span(start, end);
+                start = end;
+            }
+            in.position = start;
+        }
+        return column;
     }
 
     private void readNulls(boolean[] nulls, int at, int count, boolean nullable) {

@@ -1,17 +1,28 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Columns to which rows are appended. A column is made when the first rows that have it arrive; rows that lack it
- * have 0 there. For one thread, except that several may decode chunks into rows that exist already.
+ * have 0 there. A column is compact if its first rows are, and as long as all others can be. For one thread, except that several may decode chunks into rows that exist already.
  */
 public final class ColumnBuffer {
+    private static final int MIN_REPACKED_BYTES = 1 << 16;
+
     final Column[] columns;
     private int size;
     private int capacity;
     private int[] range = {};
+
+    /** Whether the forms of the columns are settled, since rows have been copied into them. */
+    private boolean settled;
+
+    /** By column: the length of its text at which {@link #set} next drops the bytes of replaced rows. */
+    private int[] repackAt;
 
     public ColumnBuffer(int width, int capacity) {
         this.columns = new Column[width];
@@ -78,29 +89,97 @@ public final class ColumnBuffer {
         for (int i = 0; i < columns.length; i++) {
             if (source[i] == null) {
                 fillMissing(i, at, count);
-            } else if (source[i].numbers == null) {
-                gather(source[i].objects, rows, count, column(i, false).objects, at);
             } else {
-                gather(source[i].numbers, rows, count, column(i, true).numbers, at);
-                gatherNulls(source[i].nulls, rows, count, columns[i], at);
+                append(i, source[i], rows, count, at);
             }
+        }
+        settled |= count > 0;
+    }
+
+    /** Fills the last rows of one column. The caller then {@linkplain #settle settles} the buffer. */
+    void append(int index, Column given, int[] rows, int count, int at) {
+        Column source = adapted(index, given, rows, count);
+        Column target = columns[index];
+        if (source.numbers == null) {
+            gather(source.objects, rows, count, target.objects, at);
+            return;
+        }
+        gather(source.numbers, rows, count, target.numbers, at);
+        gatherNulls(source.nulls, rows, count, target, at);
+        if (target.compact == Compact.TEXT) {
+            adoptText(source.packed.bytes, target, at, at + count);
+        }
+    }
+
+    void settle() {
+        settled = true;
+    }
+
+    /** Gives the listed rows of a source and a column of the buffer the same form, and returns those rows. */
+    private Column adapted(int index, Column source, int[] rows, int count) {
+        Column own = columns[index];
+        if (own == null || (!settled && own.compact != source.compact)) {
+            columns[index] = source.alike(capacity);
+        } else if (own.compact == null) {
+            return source.asObjects(rows, count);
+        } else if (source.compact == null) {
+            Column converted = own.alike(source.capacity());
+            if (own.compact.convert(source.objects, rows, 0, count, rows, converted)) {
+                return converted;
+            }
+            columns[index] = own.asObjects(IntStream.range(0, size).toArray(), size);
+        }
+        return source;
+    }
+
+    /** Copies the bytes that a range of spans names into the column's own, and points the spans there. */
+    private static void adoptText(byte[] bytes, Column column, int from, int to) {
+        ByteOutput out = column.packed;
+        for (int row = from; row < to; row++) {
+            int start = out.position;
+            if (!column.isNull(row)) {
+                out.write(bytes, column.start(row), column.length(row));
+            }
+            column.numbers[row] = Column.span(start, out.position);
         }
     }
 
     /** Copies the first {@code count} of the listed rows to the listed places, which it has already. */
     void set(Column[] source, int[] rows, int[] places, int count) {
-        for (int index = 0; index < columns.length; index++) {
-            Column from = source[index];
-            Column to = from == null ? columns[index] : column(index, from.numbers != null);
-            for (int i = 0; to != null && i < count; i++) {
-                if (to.numbers == null) {
-                    to.objects[places[i]] = from.objects[rows[i]];
-                } else if (from != null && from.isNull(rows[i])) {
-                    to.setNull(places[i]);
-                } else {
-                    to.setNumber(places[i], from == null ? 0 : from.numbers[rows[i]]);
+        for (int index = 0; index < columns.length && count > 0; index++) {
+            Column from = source[index] == null ? null : adapted(index, source[index], rows, count);
+            Column to = columns[index];
+            if (from == null) {
+                for (int i = 0; to != null && i < count; i++) {
+                    to.numbers[places[i]] = 0;
                 }
+            } else {
+                to.copy(from, rows, places, count);
             }
+            if (to != null && to.compact == Compact.TEXT) {
+                for (int i = 0; i < count; i++) {
+                    adoptText(from.packed.bytes, to, places[i], places[i] + 1);
+                }
+                repackIfWasteful(index);
+            }
+        }
+        settled |= count > 0;
+    }
+
+    private void repackIfWasteful(int index) {
+        Column column = columns[index];
+        repackAt = repackAt == null ? new int[columns.length] : repackAt;
+        if (column.packed.position > Math.max(repackAt[index], MIN_REPACKED_BYTES)) {
+            long used = 0;
+            for (int row = 0; row < size; row++) {
+                used += column.length(row);
+            }
+            if (used < column.packed.position / 2) {
+                byte[] bytes = column.packed.bytes;
+                column.packed = new ByteOutput((int) (2 * used));
+                adoptText(bytes, column, 0, size);
+            }
+            repackAt[index] = (int) Math.min(Integer.MAX_VALUE, 3L * column.packed.position / 2 + size);
         }
     }
 
@@ -143,8 +222,12 @@ public final class ColumnBuffer {
         for (Column column : columns) {
             if (column != null && column.objects != null) {
                 Arrays.fill(column.objects, 0, size, null);
+            } else if (column != null && column.packed != null) {
+                column.packed.position = 0;
             }
         }
         size = 0;
+        settled = false;
+        repackAt = null;
     }
 }

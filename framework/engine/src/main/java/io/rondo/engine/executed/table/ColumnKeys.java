@@ -18,8 +18,8 @@ final class ColumnKeys implements KeyTable {
     /** The bytes of a key besides its columns: its hash, and two to four slots. */
     private static final int OVERHEAD = 20;
 
-    /** By chance, a search passes fewer than two slots of other keys on average. */
-    private static final int PASSES_PER_ROW = 4;
+    /** By chance, a search passes fewer than two slots of other keys on average. A new key is searched twice. */
+    private static final int PASSES_PER_ROW = 8;
 
     /** So that a few unlucky rows in a small batch change nothing. */
     private static final int SPARE_PASSES = 256;
@@ -41,6 +41,9 @@ final class ColumnKeys implements KeyTable {
     private int weighed;
 
     private long bytes;
+
+    @SuppressWarnings("unused") // see Column.readAhead
+    private long touched;
 
     private final long[] batchHashes = new long[Column.BATCH_ROWS];
     private final int[] newRows = new int[Column.BATCH_ROWS];
@@ -105,6 +108,12 @@ final class ColumnKeys implements KeyTable {
 
     private int addNumbers(int[] rows, int count, int[] found) {
         int mask = slots.length - 1;
+        if (size() > FoldTable.CACHED_GROUPS) {
+            for (int i = 0; i < count; i++) {
+                found[i] = Math.max(0, slots[(int) batchHashes[i] & mask] - 1);
+            }
+            touched += Column.readAhead(hashes, found, count);
+        }
         int size = size();
         int added = 0;
         for (int i = 0; i < count; i++) {
@@ -126,12 +135,53 @@ final class ColumnKeys implements KeyTable {
         return added;
     }
 
+    /**
+     * Finds the rows whose key is the first with their hash, and gives the others {@link #NONE}. Each step is a short
+     * loop over all rows, so that the processor waits for many cache misses at once.
+     */
+    private void findKnown(Column[] batch, int[] rows, int count, int[] found) {
+        int mask = slots.length - 1;
+        for (int i = 0; i < count; i++) {
+            found[i] = slots[(int) batchHashes[i] & mask] - 1;
+        }
+        for (int i = 0; i < count; i++) {
+            int key = found[i];
+            for (int slot = (int) batchHashes[i]; key != NONE && hashes[key] != batchHashes[i]; passes++) {
+                key = slots[++slot & mask] - 1;
+            }
+            found[i] = key;
+        }
+        for (int column = 0; column < batch.length && size() > 0; column++) {
+            dropUnequal(batch[column], rows, count, keys.columns[column], found);
+        }
+    }
+
+    private static void dropUnequal(Column batch, int[] rows, int count, Column known, int[] found) {
+        if (batch != null && known != null && batch.numbers != null && batch.nulls == null && known.nulls == null) {
+            for (int i = 0; i < count; i++) {
+                if (found[i] != NONE && known.numbers[found[i]] != batch.numbers[rows[i]]) {
+                    found[i] = NONE;
+                }
+            }
+        } else if (batch != null || known != null) {
+            for (int i = 0; i < count; i++) {
+                if (found[i] != NONE && !KeyHashes.equal(batch, rows[i], known, found[i])) {
+                    found[i] = NONE;
+                }
+            }
+        }
+    }
+
     /** The new keys of a batch are copied only at its end; until then they are compared where they are. */
     private int addAny(Column[] batch, int[] rows, int count, int[] found) {
+        findKnown(batch, rows, count, found);
         int mask = slots.length - 1;
         int size = size();
         int added = 0;
         for (int i = 0; i < count; i++) {
+            if (found[i] != NONE) {
+                continue;
+            }
             long hash = batchHashes[i];
             int slot = (int) hash & mask;
             int key = slots[slot] - 1;

@@ -5,7 +5,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
@@ -17,6 +16,12 @@ import java.util.List;
  */
 public final class FoldTable extends GroupTable {
     public static final Function1<Object, Object> SAME = state -> state;
+
+    /** With more groups, the columns of a usual table no longer fit into a core's own cache. */
+    static final int CACHED_GROUPS = 1 << 14;
+
+    @SuppressWarnings("unused") // see Column.readAhead
+    private long touched;
 
     private final List<Part> parts = new ArrayList<>();
 
@@ -31,8 +36,7 @@ public final class FoldTable extends GroupTable {
     private long rowsInAll;
     private long bytes;
 
-    private record Part(
-            Shape shape, Column[] states, RowGetter values, RowGetter getter, RowSetter setter, FoldLoop loop) {}
+    private record Part(Shape shape, Column[] states, RowGetter values, FoldLoop loop) {}
 
     /** The values that a part is given, and how a state is made of one; see {@link Columnar.Part}. */
     public record Input(Shape values, Function1<Object, Object> of, Function1<Object, Object> start) {}
@@ -43,14 +47,18 @@ public final class FoldTable extends GroupTable {
             Shape shape = part.state();
             Input input = inputs.get(parts.size());
             RowGetter in = input.values.getter();
-            RowGetter getter = shape.type() == Long.class ? new LongStates() : shape.getter();
-            RowSetter setter = shape.setter();
-            FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, setter);
+            FoldLoop loop = FoldLoop.of(
+                    input.of,
+                    input.start,
+                    part.merge(),
+                    in,
+                    shape.type() == Long.class ? new LongStates() : shape.getter(),
+                    shape.setter());
             Column[] states = shape.allocate(0);
             if (shape.isRecord()) {
                 states[states.length - 1] = Column.ofNumbers(0);
             }
-            parts.add(new Part(shape, states, in, getter, setter, loop));
+            parts.add(new Part(shape, states, in, loop));
         }
 
         this.range = new ColumnBuffer(ofStates.width(), 0);
@@ -113,7 +121,7 @@ public final class FoldTable extends GroupTable {
                 last.setNull(from);
                 Arrays.fill(last.nulls, from, size(), true);
             }
-            part.setter.bind(part.states, capacity);
+
             part.loop.added(size() - from);
         }
     }
@@ -137,8 +145,12 @@ public final class FoldTable extends GroupTable {
                 column.nulls = new boolean[capacity]; // the getter would miss an array that is made during the loop
             }
         }
+        int width = part.states.length - (part.shape.isRecord() ? 1 : 0);
+        for (int i = 0; size() > CACHED_GROUPS && i < width; i++) {
+            touched += part.states[i].readAhead(groups, count);
+        }
         part.values.bind(values);
-        part.getter.bind(part.states);
+        part.loop.bind(part.states, part.shape.isRecord(), capacity);
         part.loop.run(rows, groups, count, cursor);
     }
 

@@ -138,27 +138,26 @@ public final class KeyHashes {
     /** Whether two rows have the same key. */
     public static boolean equal(Column[] one, int row, Column[] other, int otherRow) {
         for (int i = 0; i < one.length; i++) {
-            Column a = one[i];
-            Column b = other[i];
-            if (a == null || b == null) {
-                if ((a != null && a.numbers[row] != 0) || (b != null && b.numbers[otherRow] != 0)) {
-                    return false;
-                }
-            } else if (a.numbers == null) {
-                Object x = a.objects[row];
-                Object y = b.objects[otherRow];
-                if (x != y
-                        && (x == null
-                                || !(x instanceof byte[] bytes ? Arrays.equals(bytes, (byte[]) y) : x.equals(y)))) {
-                    return false;
-                }
-            } else if (a.isNull(row)
-                    ? !b.isNull(otherRow)
-                    : b.isNull(otherRow) || a.numbers[row] != b.numbers[otherRow]) {
+            if (!equal(one[i], row, other[i], otherRow)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The same for one column. One that is missing has 0 in all rows. */
+    static boolean equal(Column one, int row, Column other, int otherRow) {
+        if (one == null || other == null) {
+            return (one == null || one.numbers[row] == 0) && (other == null || other.numbers[otherRow] == 0);
+        } else if (one.numbers == null) {
+            Object x = one.objects[row];
+            Object y = other.objects[otherRow];
+            return x == y
+                    || (x != null && (x instanceof byte[] bytes ? Arrays.equals(bytes, (byte[]) y) : x.equals(y)));
+        }
+        return one.isNull(row)
+                ? other.isNull(otherRow)
+                : !other.isNull(otherRow) && one.numbers[row] == other.numbers[otherRow];
     }
 
     /** Whether the keys are single numbers, none of them null, or all the same nothing. */

@@ -3,8 +3,11 @@ package io.rondo.engine.executed.table;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Cuts rows into chunks by the hashes of their keys, so that equal keys get into one bucket. For one thread. */
 public final class Scatter {
@@ -13,6 +16,18 @@ public final class Scatter {
         void add(int bucket, ByteView chunk) throws IOException;
     }
 
+    /** A column of this many numbers fits into a core's own cache. */
+    private static final int WINDOW = 1 << 16;
+
+    private static final int MIN_CHUNK_ROWS = 256;
+    private static final int MAX_PIECES = 256;
+    private static final int MAX_KEPT_BYTES = 128 << 10;
+
+    /** The part of {@link #sorted} that makes one chunk. */
+    private record Piece(int bucket, int from, int count) {}
+
+    private final List<Piece> pieces = new ArrayList<>();
+    private final ByteOutput[] encoded = new ByteOutput[MAX_PIECES];
     private final Shape keys;
     private final Chunks chunks;
     private final int buckets;
@@ -25,47 +40,78 @@ public final class Scatter {
     private int[] sorted = {};
 
     /** @param schema begins with the columns of the keys */
-    public static Scatter ofShuffle(Shape keys, Schema schema, int buckets) {
-        return new Scatter(keys, schema, buckets, KeyHashes.SHARED);
+    public static Scatter ofShuffle(Shape keys, Schema schema, int buckets, boolean mayCompact) {
+        return new Scatter(keys, schema, buckets, KeyHashes.SHARED, mayCompact);
     }
 
     /** Cuts a bucket again that is too large. Equal keys stay together under one seed. */
     public static Scatter ofCut(Shape keys, Schema schema, int buckets, long seed) {
-        return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed));
+        return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed), true);
     }
 
-    private Scatter(Shape keys, Schema schema, int buckets, KeyHashes function) {
+    private Scatter(Shape keys, Schema schema, int buckets, KeyHashes function, boolean mayCompact) {
         this.keys = keys;
-        this.chunks = new Chunks(schema);
+        this.chunks = new Chunks(schema, mayCompact);
         this.buckets = buckets;
         this.function = function;
         this.arrayBytes = schema.arrayBytes();
     }
 
-    /** Writes the first {@code size} rows, by a counting sort, which keeps their order within a bucket. */
+    /** Writes the first {@code size} rows, and keeps their order within a bucket. */
     public void write(Column[] columns, int size, Buckets target) throws IOException {
-        if (bucketOf.length < size) {
-            bucketOf = new int[size + size / 8];
+        rows += size;
+        int window = Math.max(WINDOW, MIN_CHUNK_ROWS * buckets);
+        for (int first = 0, count; first < size; first += count) {
+            count = size - first < window + window / 2 ? size - first : window;
+            int[] starts = sort(columns, first, count);
+            for (int bucket = 0; bucket < buckets; bucket++) {
+                for (int from = starts[bucket]; from < starts[bucket + 1]; from += Column.BATCH_ROWS) {
+                    pieces.add(new Piece(bucket, from, Math.min(Column.BATCH_ROWS, starts[bucket + 1] - from)));
+                    if (pieces.size() == MAX_PIECES) {
+                        writePieces(columns, target);
+                    }
+                }
+            }
+            writePieces(columns, target);
+        }
+    }
+
+    /** A counting sort of a range of rows into {@link #sorted}. Returns where each bucket begins. */
+    private int[] sort(Column[] columns, int first, int count) {
+        if (bucketOf.length < count) {
+            bucketOf = new int[count + count / 8];
             sorted = new int[bucketOf.length];
         }
-        rows += size;
         int[] starts = new int[buckets + 1];
-        for (int from = 0; from < size; from += batch.length) {
-            choose(columns, from, Math.min(batch.length, size - from), starts);
+        for (int from = 0; from < count; from += batch.length) {
+            choose(columns, first, from, Math.min(batch.length, count - from), starts);
         }
         for (int bucket = 0; bucket < buckets; bucket++) {
             starts[bucket + 1] += starts[bucket];
         }
         int[] next = Arrays.copyOf(starts, buckets);
-        for (int from = 0; from < size; from += batch.length) {
-            place(from, Math.min(size, from + batch.length), next);
+        for (int from = 0; from < count; from += batch.length) {
+            place(first, from, Math.min(count, from + batch.length), next);
         }
-        for (int bucket = 0; bucket < buckets; bucket++) {
-            for (int from = starts[bucket]; from < starts[bucket + 1]; from += Column.BATCH_ROWS) {
-                int count = Math.min(Column.BATCH_ROWS, starts[bucket + 1] - from);
-                target.add(bucket, chunks.encode(columns, sorted, from, count));
+        return starts;
+    }
+
+    /** Each column is written to all chunks while it is in the cache. */
+    private void writePieces(Column[] columns, Buckets target) throws IOException {
+        for (int i = 0; i < pieces.size(); i++) {
+            encoded[i] = encoded[i] == null ? new ByteOutput(256) : encoded[i];
+            Chunks.begin(pieces.get(i).count, encoded[i]);
+        }
+        for (int column = 0; column < columns.length; column++) {
+            for (int i = 0; i < pieces.size(); i++) {
+                chunks.write(column, columns[column], sorted, pieces.get(i).from, pieces.get(i).count, encoded[i]);
             }
         }
+        for (int i = 0; i < pieces.size(); i++) {
+            target.add(pieces.get(i).bucket, Chunks.end(encoded[i]));
+            encoded[i] = encoded[i].bytes.length > MAX_KEPT_BYTES ? null : encoded[i];
+        }
+        pieces.clear();
     }
 
     /** Estimates the memory of all rows so far in a {@link JoinTable}. */
@@ -74,9 +120,9 @@ public final class Scatter {
     }
 
     /** A {@link KeyFilter} uses the bits of the hash itself, so a bucket is chosen by those of one more mix. */
-    private void choose(Column[] columns, int from, int count, int[] counts) {
+    private void choose(Column[] columns, int first, int from, int count, int[] counts) {
         for (int i = 0; i < count; i++) {
-            batch[i] = from + i;
+            batch[i] = first + from + i;
         }
         function.hash(keys, columns, batch, count, hashes);
         for (int i = 0; i < count; i++) {
@@ -86,9 +132,9 @@ public final class Scatter {
         }
     }
 
-    private void place(int from, int to, int[] next) {
+    private void place(int first, int from, int to, int[] next) {
         for (int row = from; row < to; row++) {
-            sorted[next[bucketOf[row]]++] = row;
+            sorted[next[bucketOf[row]]++] = first + row;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.engine.data.codec.NoCodecException;
@@ -31,6 +32,7 @@ public final class Schema {
     private final List<Delimited<Object>> codecs = new ArrayList<>();
 
     private final int arrayBytes;
+    private final int firstWidth;
 
     /** The columns whose objects count besides. Enums and dates are shared between rows. */
     private final int[] weighed;
@@ -65,6 +67,7 @@ public final class Schema {
         }
         this.types = all.toArray(new Class<?>[0]);
         this.arrayBytes = bytes;
+        this.firstWidth = shapes.isEmpty() ? 0 : shapes.get(0).width();
         this.weighed = Arrays.copyOf(objects, count);
     }
 
@@ -77,6 +80,11 @@ public final class Schema {
 
     public int width() {
         return types.length;
+    }
+
+    /** The form in which a column may travel. Null if it has none, or belongs to the keys, which are the first shape. */
+    Compact compact(int column) {
+        return column < firstWidth ? null : Compact.of(types[column]);
     }
 
     Class<?> type(int column) {
@@ -113,10 +121,30 @@ public final class Schema {
         long bytes = (long) arrayBytes * (to - from);
         for (int column : weighed) {
             for (int row = from; row < to; row++) {
-                bytes += weigh(column, columns[column].objects[row]);
+                bytes += weigh(column, columns[column], row);
             }
         }
         return bytes;
+    }
+
+    /** The same for each listed row, which gets its weight at its place. */
+    void weigh(Column[] columns, int[] rows, int[] places, int count, long[] weights) {
+        for (int i = 0; i < count; i++) {
+            weights[places[i]] = arrayBytes;
+        }
+        for (int column : weighed) {
+            for (int i = 0; i < count; i++) {
+                weights[places[i]] += weigh(column, columns[column], rows[i]);
+            }
+        }
+    }
+
+    /** A number takes four bytes more than a reference, and the array of a text has room to grow. */
+    private long weigh(int index, Column column, int row) {
+        if (column.compact == null) {
+            return weigh(index, column.objects[row]);
+        }
+        return Integer.BYTES + (column.compact == Compact.TEXT && !column.isNull(row) ? 2L * column.length(row) : 0);
     }
 
     private long weigh(int column, Object value) {

@@ -50,6 +50,7 @@ final class TopTable extends GroupTable {
         final RowGetter values;
         final int rankWidth;
         Column rank;
+        boolean hasTimes;
 
         Side(Shape ranks, Shape values) {
             this.ranks = ranks.getter();
@@ -59,6 +60,7 @@ final class TopTable extends GroupTable {
 
         void bind(Column[] columns) {
             rank = rankWidth == 0 ? null : columns[0];
+            hasTimes = rankWidth == 1 && rank.compact != null && rank.compact.isOrdered();
             ranks.bind(columns);
             values.bind(Arrays.copyOfRange(columns, rankWidth, columns.length));
         }
@@ -121,7 +123,9 @@ final class TopTable extends GroupTable {
         Side side = named < 0 ? batchSide : keptSide;
         int other = named < 0 ? ~named : named;
         int sign;
-        if ((wholeNumbers || doubles) && !batchSide.rank.isNull(row) && !side.rank.isNull(other)) {
+        if ((wholeNumbers || doubles || (batchSide.hasTimes && side.hasTimes))
+                && !batchSide.rank.isNull(row)
+                && !side.rank.isNull(other)) {
             long left = batchSide.rank.numbers[row];
             long right = side.rank.numbers[other];
             sign = doubles
@@ -150,11 +154,13 @@ final class TopTable extends GroupTable {
 
                     places[place] = lost > 0 ? losers[--lost] : kept.extend(1);
                     groupOfRow[places[place]] = group;
-                    bytesOfRow[places[place]] = ofStates.weigh(states, winners[count], winners[count] + 1);
-                    bytes += bytesOfRow[places[place]];
                     targets[count++] = places[place];
                 }
             }
+        }
+        ofStates.weigh(states, winners, targets, count, bytesOfRow);
+        for (int i = 0; i < count; i++) {
+            bytes += bytesOfRow[targets[i]];
         }
         kept.set(states, winners, targets, count);
     }

@@ -19,6 +19,12 @@ final class GraphDraft {
     /** The stages that send each shuffle. */
     private final List<Set<StageDraft>> senders = new ArrayList<>();
 
+    private final boolean compactChunks;
+
+    GraphDraft(boolean compactChunks) {
+        this.compactChunks = compactChunks;
+    }
+
     List<Operator> operators() {
         return operators;
     }
@@ -76,12 +82,15 @@ final class GraphDraft {
             int partitions,
             List<byte[]> boundaries,
             int planner) {
-        return send(step, records, new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner, 0));
+        return send(
+                step,
+                records,
+                new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner, 0, false));
     }
 
     /** Sends records to a shuffle that does not sort them. */
     Shuffle sendInChunks(Step step, PlacedOperator records, int partitions) {
-        return send(step, records, Shuffle.inChunks(senders.size(), step.id(), partitions));
+        return send(step, records, Shuffle.inChunks(senders.size(), step.id(), partitions, compactChunks));
     }
 
     private Shuffle send(Step step, PlacedOperator records, Shuffle shuffle) {

@@ -18,7 +18,8 @@ import java.util.List;
  * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
  *     their stages without that
  * @param objectSteps those that must not work on batches
- * @param fewerSorts whether tops, mutable states and all that only an output of rows follows take hashed shuffles; older
+ * @param fewerSorts whether tops, mutable states and all that only an output of rows follows take hashed shuffles, and
+ *     these have compact columns; older
  *     clients cut their stages without that
  */
 public record JobSizes(

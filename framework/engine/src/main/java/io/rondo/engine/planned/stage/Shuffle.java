@@ -23,9 +23,17 @@ import java.util.function.IntFunction;
  * @param boundaries the key ranges of a total order, if the client has found them
  * @param planner the first operator of the planning stage that finds them, or {@link Operator#NONE}
  * @param buckets of each partition; 0 if the records do not travel in chunks
+ * @param compact whether chunks may have compact columns, which the workers of an older client's job may not know
  */
 public record Shuffle(
-        int id, int step, ShuffleFormat format, int partitions, List<byte[]> boundaries, int planner, int buckets) {
+        int id,
+        int step,
+        ShuffleFormat format,
+        int partitions,
+        List<byte[]> boundaries,
+        int planner,
+        int buckets,
+        boolean compact) {
     private static final Codec<ByteView> BYTES = Codecs.key(ByteView.class);
     private static final Codec<Object> NUMBERS = Codecs.key(DataType.of(Integer.class));
 
@@ -34,10 +42,10 @@ public record Shuffle(
 
     private static final int MIN_BUCKETS = 8;
 
-    static Shuffle inChunks(int id, int step, int partitions) {
+    static Shuffle inChunks(int id, int step, int partitions, boolean compact) {
         int buckets = Math.max(MIN_BUCKETS, ALL_BUCKETS / partitions);
         ShuffleFormat format = ShuffleFormat.numbered(Codecs.key(DataType.of(ByteView.class)), buckets, partitions);
-        return new Shuffle(id, step, format, partitions, List.of(), Operator.NONE, buckets);
+        return new Shuffle(id, step, format, partitions, List.of(), Operator.NONE, buckets, compact);
     }
 
     public boolean inChunks() {

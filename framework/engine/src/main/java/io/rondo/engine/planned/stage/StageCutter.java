@@ -23,7 +23,7 @@ final class StageCutter {
     private final JobPlan plan;
     private final JobSizes sizes;
     private final Layouts layouts;
-    private final GraphDraft graph = new GraphDraft();
+    private final GraphDraft graph;
     private final Map<Integer, Shuffle> lookups = new TreeMap<>();
     /** The operator that leaves each step's records. */
     private final PlacedOperator[] results;
@@ -31,6 +31,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes) {
         this.plan = plan;
         this.sizes = sizes;
+        this.graph = new GraphDraft(sizes.fewerSorts());
         this.layouts = new Layouts(plan, sizes.batches() ? sizes.objectSteps() : allSteps(plan), sizes.fewerSorts());
         this.results = new PlacedOperator[plan.steps().size()];
     }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Folds and joins give what maps and nested loops give, however little memory their tables have. */
 class TablesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
-    private static final Shuffle SHUFFLE = new Shuffle(0, 0, null, 1, List.of(), -1, 2);
+    private static final Shuffle SHUFFLE = new Shuffle(0, 0, null, 1, List.of(), -1, 2, true);
     private static final long ROOMY = 1 << 30;
 
     record Compound(String text, Integer number) {}

@@ -20,6 +20,11 @@ public interface RowEncoding {
          */
         void write(Column[] components, int[] rows, int count) throws IOException;
 
+        /** Whether the columns may be {@linkplain Column#compact compact}. */
+        default boolean takesCompact() {
+            return false;
+        }
+
         /** Completes the file. It is not called after a failure. */
         void finish() throws IOException;
     }

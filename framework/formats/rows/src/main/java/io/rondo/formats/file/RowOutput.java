@@ -228,7 +228,12 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
         void writeBatch(Column[] components, int[] batch, int count) throws IOException {
             requireIntact();
             try {
-                rows().write(components, batch, count);
+                rows().write(
+                                components == single || rows().takesCompact()
+                                        ? components
+                                        : Column.asObjects(components, batch, count),
+                                batch,
+                                count);
             } catch (RefusedRow e) {
                 refusedRow = batch[e.index()];
                 throw refusal(e.problem());

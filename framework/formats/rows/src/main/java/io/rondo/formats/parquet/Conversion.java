@@ -1,12 +1,14 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
+import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.RecordLimit;
@@ -48,6 +50,9 @@ final class Conversion implements Risk {
     private final long max;
     private final double divisor;
 
+    /** Null unless the raw values can become the numbers of a compact column. */
+    final Compact compact;
+
     /**
      * @param path names the column in messages
      * @param badRows is told of the rows whose value does not fit, which get null
@@ -72,6 +77,11 @@ final class Conversion implements Risk {
         };
         min = column.meaning == Meaning.UNSIGNED ? 0 : -max - 1;
         divisor = column.meaning == Meaning.DECIMAL ? Math.pow(10, column.scale) : 1;
+        Compact form = Compact.of(type.javaClass());
+        boolean fits = form == Compact.TEXT
+                ? shortcut == Shortcut.STRING
+                : column.meaning == (form == Compact.DECIMAL ? Meaning.DECIMAL : Meaning.TIMESTAMP);
+        compact = fits ? form : null;
     }
 
     private static Shortcut shortcut(SchemaNode column, Kind kind) {
@@ -180,6 +190,40 @@ final class Conversion implements Risk {
                 }
             }
         }
+    }
+
+    /**
+     * Turns the raw values of the listed rows into the numbers of a {@link #compact} column. Returns false if one has no
+     * such number, or may be too long.
+     */
+    boolean toCompact(long[] raw, byte[] bytes, int[] rows, int count, long[] numbers) {
+        if (column.holdsBytes() && mayHoldLongValue(bytes)) {
+            return false;
+        } else if (compact == Compact.TEXT
+                || (compact != Compact.DECIMAL && column.perSecond == StoredValues.MICROS_PER_SECOND)) {
+            System.arraycopy(raw, 0, numbers, 0, count == 0 ? 0 : rows[count - 1] + 1);
+            return true;
+        }
+        boolean fit = true;
+        for (int i = 0; i < count; i++) {
+            long number = compact == Compact.DECIMAL ? decimal(raw[rows[i]], bytes) : micros(raw[rows[i]]);
+            numbers[rows[i]] = number;
+            fit &= number != Compact.UNFIT;
+        }
+        return fit;
+    }
+
+    private long decimal(long raw, byte[] bytes) {
+        return Compact.decimal(
+                column.holdsBytes() ? LogicalValues.digits(bytes, Values.start(raw), Values.length(raw)) : raw,
+                column.scale);
+    }
+
+    private long micros(long ticks) {
+        if (column.perSecond == StoredValues.NANOS_PER_SECOND) {
+            return ticks % 1000 == 0 ? ticks / 1000 : Compact.UNFIT;
+        }
+        return Long.MIN_VALUE / 1000 < ticks && ticks < Long.MAX_VALUE / 1000 ? ticks * 1000 : Compact.UNFIT;
     }
 
     private void set(Column target, int row, long raw, byte[] bytes) {

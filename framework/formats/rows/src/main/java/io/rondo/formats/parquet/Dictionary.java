@@ -29,6 +29,10 @@ final class Dictionary {
         PlainValues.of(column, bytes, 0, page.length).range(0, raw.length, raw, 0);
     }
 
+    int size() {
+        return raw.length;
+    }
+
     /** The raw values of the entries that a page's indexes name. */
     Values entries(RunValues indexes) {
         return new Values(bytes) {

@@ -2,7 +2,9 @@ package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.BadRow;
+import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.Arrays;
@@ -18,12 +20,16 @@ import org.apache.parquet.format.Type;
  * makes the component's values of them.
  */
 final class FlatColumn implements ColumnReader {
+    /** A text that fewer rows repeat is not worth an object. */
+    private static final int ROWS_PER_SHARED_TEXT = 8;
+
     private final SchemaNode column;
     private final Conversion conversion;
     private final Pages pages;
     private byte[] page = {};
     private byte[] dictionaryPage = {};
     private Dictionary dictionary;
+    private long chunkRows;
 
     /** The current page has the row group's rows from {@code pageStart} up to {@code pageEnd}. */
     private long pageStart;
@@ -42,10 +48,14 @@ final class FlatColumn implements ColumnReader {
 
     private int valuesPassed;
 
-    /** The raw values for a column of objects, and the shared objects for a column of numbers. */
+    /** The raw values for a column of objects, and the objects beside a column of numbers. */
     private long[] spareNumbers;
 
     private Object[] spareObjects;
+    /** Whether the rows that are being read lie in one page, which stays until the next batch, and need no objects. */
+    private boolean mayBeCompact;
+
+    private long[] compactNumbers;
     private Gaps gaps;
 
     FlatColumn(InputFile file, SchemaNode column, Conversion conversion) {
@@ -62,6 +72,7 @@ final class FlatColumn implements ColumnReader {
     @Override
     public void open(Footer.RowGroup group) {
         pages.open(group.chunks()[column.leaf]);
+        chunkRows = group.rows();
         dictionary = null;
         pageEnd = 0;
     }
@@ -69,6 +80,12 @@ final class FlatColumn implements ColumnReader {
     @Override
     public void read(long first, int[] rows, int count, Column target) {
         target.nulls = null;
+        if (target.compact != null) {
+            target.compact = null;
+            target.packed = null;
+            target.numbers = null;
+            target.objects = spareObjects;
+        }
         int from = 0;
         try {
             while (from < count) {
@@ -80,6 +97,7 @@ final class FlatColumn implements ColumnReader {
                     int found = Arrays.binarySearch(rows, from, count, (int) (pageEnd - first));
                     to = found < 0 ? -found - 1 : found;
                 }
+                mayBeCompact = conversion.compact != null && !sharing && to - from == count;
                 readInPage(rows, from, to, (int) (first - pageStart), target);
                 from = to;
             }
@@ -104,15 +122,39 @@ final class FlatColumn implements ColumnReader {
             levelsRead = end;
             if (!levels.isRunOfOnes(start, end)) {
                 gaps = gaps != null ? gaps : new Gaps();
-                int present = gaps.read(rows, from, to, shift, raw, target);
-                convert(raw, gaps.rowsWithValues, 0, present, target);
+                int present = gaps.read(rows, from, to, shift, raw);
+                boolean compact = becomesCompact(raw, gaps.rowsWithValues, present, target);
+                if (present < to - from) {
+                    gaps.markNulls(rows[from], rows[to - 1] + 1, target);
+                }
+                if (!compact) {
+                    convert(raw, gaps.rowsWithValues, 0, present, target);
+                }
                 return;
             }
             valueShift = valuesPassed - rows[from];
             valuesPassed += end - start;
         }
         values.read(rows, from, to, valueShift, raw);
-        convert(raw, rows, from, to, target);
+        if (!becomesCompact(raw, rows, to, target)) {
+            convert(raw, rows, from, to, target);
+        }
+    }
+
+    private boolean becomesCompact(long[] raw, int[] rows, int count, Column target) {
+        if (!mayBeCompact) {
+            return false;
+        }
+        compactNumbers = compactNumbers != null ? compactNumbers : new long[Column.BATCH_ROWS];
+        if (!conversion.toCompact(raw, values.bytes, rows, count, compactNumbers)) {
+            return false;
+        }
+        spareObjects = target.objects;
+        target.objects = null;
+        target.numbers = compactNumbers;
+        target.compact = conversion.compact;
+        target.packed = target.compact == Compact.TEXT ? new ByteOutput(values.bytes, 0, 0) : null;
+        return true;
     }
 
     private void convert(long[] raw, int[] rows, int from, int to, Column target) {
@@ -211,7 +253,10 @@ final class FlatColumn implements ColumnReader {
                 throw new IOException("its dictionary is missing");
             }
             RunValues indexes = new RunValues(page, at + 1, end, page[at]);
-            sharing = conversion.isWorthSharing();
+            sharing = conversion.isWorthSharing()
+                    && (conversion.compact == null
+                            || (conversion.compact == Compact.TEXT
+                                    && dictionary.size() <= chunkRows / ROWS_PER_SHARED_TEXT));
             return sharing ? indexes : dictionary.entries(indexes);
         } else if (encoding == Encoding.RLE && physical == Type.BOOLEAN) {
             return new RunValues(page, at + Integer.BYTES, endOfCounted(at), 1);
@@ -239,8 +284,8 @@ final class FlatColumn implements ColumnReader {
         private final long[] picked = new long[Column.BATCH_ROWS];
         private final boolean[] nulls = new boolean[Column.BATCH_ROWS];
 
-        /** Marks the nulls, puts the other rows' values into {@code raw}, and returns how many these are. */
-        int read(int[] rows, int from, int to, int shift, long[] raw, Column target) throws IOException {
+        /** Puts the values of the rows that have one into {@code raw}, and returns how many these are. */
+        int read(int[] rows, int from, int to, int shift, long[] raw) throws IOException {
             int first = rows[from];
             int end = rows[to - 1] + 1;
             levels.range(first + shift, end - first, defined, first);
@@ -251,15 +296,6 @@ final class FlatColumn implements ColumnReader {
                 spread(present, raw);
             }
             valuesPassed += spanned;
-            if (target.objects != null) {
-                Arrays.fill(target.objects, first, end, null);
-            } else if (present < to - from) {
-                if (target.nulls == null) {
-                    Arrays.fill(nulls, false);
-                    target.nulls = nulls;
-                }
-                markNulls(first, end, target.nulls);
-            }
             return present;
         }
 
@@ -290,9 +326,17 @@ final class FlatColumn implements ColumnReader {
             }
         }
 
-        private void markNulls(int first, int end, boolean[] marks) {
+        /** To be called before the values of a column of objects are set. */
+        void markNulls(int first, int end, Column target) {
+            if (target.objects != null) {
+                Arrays.fill(target.objects, first, end, null);
+                return;
+            } else if (target.nulls == null) {
+                Arrays.fill(nulls, false);
+                target.nulls = nulls;
+            }
             for (int row = first; row < end; row++) {
-                marks[row] = defined[row] == 0;
+                target.nulls[row] = defined[row] == 0;
             }
         }
     }

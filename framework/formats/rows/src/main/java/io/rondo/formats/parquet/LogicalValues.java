@@ -143,14 +143,22 @@ final class LogicalValues {
         if (length == 0) {
             throw new BadValue("a decimal is damaged: it has no digits");
         }
-        long digits = bytes[start];
+        long digits = digits(bytes, start, length);
+        return digits == Long.MIN_VALUE
+                ? new BigDecimal(new BigInteger(bytes, start, length), scale)
+                : BigDecimal.valueOf(digits, scale);
+    }
+
+    /** The least long stands for digits that do not fit one, and for none. */
+    static long digits(byte[] bytes, int start, int length) {
+        long digits = length == 0 ? Long.MIN_VALUE : bytes[start];
         for (int i = start + 1; i < start + length; i++) {
             if (digits << Byte.SIZE >> Byte.SIZE != digits) {
-                return new BigDecimal(new BigInteger(bytes, start, length), scale);
+                return Long.MIN_VALUE;
             }
             digits = digits << Byte.SIZE | bytes[i] & 0xFF;
         }
-        return BigDecimal.valueOf(digits, scale);
+        return digits;
     }
 
     private static Object unsigned(long value) {

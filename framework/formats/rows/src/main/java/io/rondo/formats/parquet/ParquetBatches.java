@@ -29,14 +29,6 @@ final class ParquetBatches implements SliceBatches {
     /** Long rows come in smaller batches, of about this many bytes. */
     private static final long BATCH_BYTES = 4 << 20;
 
-    private static final int[] ALL_ROWS = new int[Column.BATCH_ROWS];
-
-    static {
-        for (int row = 0; row < ALL_ROWS.length; row++) {
-            ALL_ROWS[row] = row;
-        }
-    }
-
     private final InputFile file;
     private final FileSlice slice;
     private final RowType<?> type;
@@ -162,7 +154,7 @@ final class ParquetBatches implements SliceBatches {
         }
         int count = (int) Math.min(batchRows, groupEnd - batchStart);
         bad.clear();
-        System.arraycopy(ALL_ROWS, 0, rows, 0, count);
+        System.arraycopy(Column.ALL_ROWS, 0, rows, 0, count);
         for (int field = tested.nextSetBit(0); field >= 0; field = tested.nextSetBit(field + 1)) {
             try {
                 read(field, rows, count);

@@ -1,50 +1,33 @@
 package io.rondo.formats.parquet.write;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.UUID;
 
 /**
- * A column of text, bytes or long decimals. Values are looked up in the dictionary as they come, by a String, so that a
- * text is encoded only once. In plain form a value is its length in four bytes, and then its bytes.
+ * A column of text, bytes or long decimals. Values are looked up in the dictionary as they come. In plain form a value is its length in four bytes, and then its bytes.
  */
 final class BinaryChunkWriter extends ChunkWriter {
     private static final VarHandle PREFIXES = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    /** The objects of an entry of {@link #idsByKey}, without the characters. */
-    private static final int ENTRY_MEMORY = 100;
-
-    private static final int RECENT_BITS = 8;
-    private static final int GOLDEN_RATIO = 0x9E3779B9;
-
     private final ScalarType type;
     private final boolean text;
     private final int fixedBytes;
     /** The open page's values, unless it has their ids. */
     private final ByteOutput plain = new ByteOutput(64);
 
-    /** Bytes have one character each in a key. */
-    private Map<String, Integer> idsByKey = new HashMap<>();
-    /** The dictionary in plain form. */
-    private ByteOutput entries = new ByteOutput(64);
-    /** Where each entry begins. */
-    private int[] starts = new int[16];
-
-    /** A cache in front of the map, since readers give a repeated text as one object. */
-    private final Object[] recentKeys = new Object[1 << RECENT_BITS];
-
-    private final int[] recentIds = new int[1 << RECENT_BITS];
+    private BinaryDictionary dictionary = new BinaryDictionary();
 
     BinaryChunkWriter(Leaf leaf, PageCompressor compressor) {
         super(leaf, compressor);
@@ -55,45 +38,50 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     @Override
     void add(Column column, int[] rows, int from, int to) {
-        boolean mayBeRecent = usesDictionary() && type.kind() == ScalarType.Kind.STRING;
+        makeRoom(to - from);
+        boolean asBytes = text && column.compact == Compact.TEXT;
+        boolean mayBeRecent = usesDictionary() && type.kind() == ScalarType.Kind.STRING && column.objects != null;
         for (int i = from; i < to; i++) {
             if (mayBeRecent) {
-                i = addRecent(column.objects, rows, i, to);
+                int known = dictionary.findRecent(column.objects, rows, i, to, ids, values);
+                values += known;
+                i += known;
                 if (i == to) {
                     return;
                 }
             }
-            Object value = column.get(rows[i], Character.class);
-            if (value == null) {
+            if (column.isNull(rows[i])) {
                 addNull(0, 0);
-                continue;
-            }
-            try {
-                addValue(value);
-            } catch (RuntimeException e) {
-                throw new RefusedRow(i, e);
+            } else if (!asBytes || !addText(column.packed.bytes, column.start(rows[i]), column.length(rows[i]))) {
+                try {
+                    addValue(column.get(rows[i], Character.class));
+                } catch (RuntimeException e) {
+                    throw new RefusedRow(i, e);
+                }
             }
         }
     }
 
-    /** Adds texts while they are the very objects that came a short while ago. Returns where it stopped. */
-    private int addRecent(Object[] objects, int[] rows, int from, int to) {
-        int end = Math.min(to, from + ids.length - values);
-        int i = from;
-        while (i < end && objects[rows[i]] instanceof String key) {
-            int slot = recentSlot(key);
-            if (recentKeys[slot] != key) {
-                break;
-            }
-            ids[values + i - from] = recentIds[slot];
-            i++;
+    private void makeRoom(int count) {
+        if (usesDictionary() && values + count > ids.length) {
+            ids = Arrays.copyOf(ids, 2 * (values + count));
         }
-        values += i - from;
-        return i;
     }
 
-    private static int recentSlot(String key) {
-        return key.hashCode() * GOLDEN_RATIO >>> (Integer.SIZE - RECENT_BITS);
+    /** Returns false, and adds nothing, if the bytes are not UTF-8. */
+    private boolean addText(byte[] bytes, int start, int length) {
+        if (!ByteScan.isAscii(bytes, start, start + length) && !Utf8.isValid(bytes, start, start + length)) {
+            return false;
+        }
+        ByteOutput out = usesDictionary() ? dictionary.entries : plain;
+        int first = beginSized(out);
+        out.write(bytes, start, length);
+        endSized(out, first);
+        if (usesDictionary()) {
+            ids[values] = dictionary.idOfLast();
+        }
+        values++;
+        return true;
     }
 
     @Override
@@ -101,14 +89,12 @@ final class BinaryChunkWriter extends ChunkWriter {
         if (!usesDictionary()) {
             append(value, plain);
         } else {
-            String key = text ? ScalarType.format(value) : new String(bytes(value), StandardCharsets.ISO_8859_1);
-            Integer id = idsByKey.get(key);
-            if (values == ids.length) {
-                ids = Arrays.copyOf(ids, 2 * values + 16);
+            makeRoom(1);
+            append(value, dictionary.entries);
+            ids[values] = dictionary.idOfLast();
+            if (value instanceof String key) {
+                dictionary.remember(key, ids[values]);
             }
-            ids[values] = id != null ? id : addEntry(key, value);
-            recentKeys[recentSlot(key)] = key;
-            recentIds[recentSlot(key)] = ids[values];
         }
         values++;
     }
@@ -146,17 +132,6 @@ final class BinaryChunkWriter extends ChunkWriter {
         endSized(out, start);
     }
 
-    private int addEntry(String key, Object value) {
-        int id = idsByKey.size();
-        if (id == starts.length) {
-            starts = Arrays.copyOf(starts, 2 * id);
-        }
-        starts[id] = entries.position;
-        append(value, entries);
-        idsByKey.put(key, id);
-        return id;
-    }
-
     /** The length of the value whose plain form begins here. */
     private static int length(byte[] bytes, int at) {
         return (int) RunsAndBits.INTS.get(bytes, at);
@@ -171,14 +146,14 @@ final class BinaryChunkWriter extends ChunkWriter {
     void measure(ChunkStatistics target, int pageNulls) {
         Bounds bounds;
         if (usesDictionary()) {
-            bounds = new Bounds(entries, starts[ids[0]]);
+            bounds = new Bounds(dictionary.entries, dictionary.start(ids[0]));
             boolean[] used = new boolean[dictionarySize()];
             for (int i = 0; i < values; i++) {
                 used[ids[i]] = true;
             }
             for (int id = 0; id < used.length; id++) {
                 if (used[id]) {
-                    bounds.include(starts[id]);
+                    bounds.include(dictionary.start(id));
                 }
             }
         } else {
@@ -266,7 +241,7 @@ final class BinaryChunkWriter extends ChunkWriter {
     long plainBytes() {
         long sum = 0;
         for (int i = 0; i < values; i++) {
-            sum += Integer.BYTES + length(entries.bytes, starts[ids[i]]);
+            sum += Integer.BYTES + length(dictionary.entries.bytes, dictionary.start(ids[i]));
         }
         return sum;
     }
@@ -290,33 +265,30 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     @Override
     int dictionarySize() {
-        return idsByKey.size();
+        return dictionary.size();
     }
 
     @Override
     int dictionaryBytes() {
-        return entries.position;
+        return dictionary.entries.position;
     }
 
     @Override
     long dictionaryMemory() {
-        return 2L * entries.position + (long) ENTRY_MEMORY * idsByKey.size();
+        return dictionary.memory();
     }
 
     @Override
     void writeDictionary(ByteOutput page) {
-        page.write(entries.bytes, 0, entries.position);
+        page.write(dictionary.entries.bytes, 0, dictionary.entries.position);
     }
 
     @Override
     void dropDictionary() {
         for (int i = 0; i < values; i++) {
-            int start = starts[ids[i]];
-            plain.write(entries.bytes, start, Integer.BYTES + length(entries.bytes, start));
+            int start = dictionary.start(ids[i]);
+            plain.write(dictionary.entries.bytes, start, dictionary.start(ids[i] + 1) - start);
         }
-        Arrays.fill(recentKeys, null);
-        idsByKey = new HashMap<>();
-        entries = new ByteOutput(64);
-        starts = new int[16];
+        dictionary = new BinaryDictionary();
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet.write;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
@@ -20,6 +21,9 @@ final class NumberChunkWriter extends ChunkWriter {
     /** A greater magnitude is NaN. */
     private final long infinity;
 
+    /** The least number that has more digits than a decimal of the column. */
+    private final long beyondDigits;
+
     private long[] numbers = new long[16];
     private NumberDictionary dictionary = new NumberDictionary();
 
@@ -27,6 +31,7 @@ final class NumberChunkWriter extends ChunkWriter {
         super(leaf, compressor);
         type = leaf.type();
         physical = leaf.physical();
+        beyondDigits = (long) Math.pow(10, type.precision());
         magnitude = physical == PhysicalType.DOUBLE
                 ? Long.MAX_VALUE
                 : physical == PhysicalType.FLOAT ? Integer.MAX_VALUE : 0;
@@ -38,8 +43,8 @@ final class NumberChunkWriter extends ChunkWriter {
     @Override
     void add(Column column, int[] rows, int from, int to) {
         makeRoom(to - from);
-        if (column.numbers == null) {
-            addObjects(column.objects, rows, from, to);
+        if (column.numbers == null || column.compact == Compact.DECIMAL) {
+            addConverted(column, rows, from, to);
         } else if (column.nulls == null) {
             long[] source = column.numbers;
             long[] target = numbers;
@@ -59,15 +64,16 @@ final class NumberChunkWriter extends ChunkWriter {
         }
     }
 
-    private void addObjects(Object[] objects, int[] rows, int from, int to) {
+    private void addConverted(Column column, int[] rows, int from, int to) {
         for (int i = from; i < to; i++) {
-            Object value = objects[rows[i]];
-            if (value == null) {
+            if (column.isNull(rows[i])) {
                 addNull(0, 0);
                 continue;
             }
             try {
-                numbers[values++] = stored(value);
+                numbers[values++] = column.compact != null && fitsAsItIs(column.numbers[rows[i]])
+                        ? Compact.unscaled(column.numbers[rows[i]])
+                        : stored(column.get(rows[i], type.javaClass()));
             } catch (RuntimeException e) {
                 throw new RefusedRow(i, e);
             }
@@ -78,6 +84,10 @@ final class NumberChunkWriter extends ChunkWriter {
     void addValue(Object value) {
         makeRoom(1);
         numbers[values++] = stored(type.javaClass().cast(value));
+    }
+
+    private boolean fitsAsItIs(long decimal) {
+        return Compact.scale(decimal) == type.scale() && Math.abs(Compact.unscaled(decimal)) < beyondDigits;
     }
 
     private void makeRoom(int count) {

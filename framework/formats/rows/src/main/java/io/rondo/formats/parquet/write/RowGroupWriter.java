@@ -66,6 +66,11 @@ public final class RowGroupWriter implements RowEncoding.Rows {
         }
     }
 
+    @Override
+    public boolean takesCompact() {
+        return true;
+    }
+
     /** After a bad value, the other columns are searched for one in an earlier row. */
     private void add(Column[] components, int[] rows, int from, int to) {
         RefusedRow first = null;

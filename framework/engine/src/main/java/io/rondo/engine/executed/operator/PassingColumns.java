@@ -1,0 +1,117 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.RowSetter;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.planned.usage.CopiedComponents.Source;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The results of a function whose {@linkplain CopiedComponents copied components} pass it by, as columns. */
+final class PassingColumns {
+    /** In place of a parameter whose columns are used as they lie. */
+    static final int NONE = -1;
+
+    private final CopiedComponents copied;
+    private final Shape result;
+    private final Column[] computed;
+    private final RowSetter setter;
+    private final Column[] gathered;
+
+    private PassingColumns(CopiedComponents copied, Shape result, Column[] computed) {
+        this.copied = copied;
+        this.result = result;
+        this.computed = computed;
+        this.setter = result.with(copied.computed()).setter();
+        this.gathered = new Column[computed.length];
+        setter.bind(computed, Column.BATCH_ROWS);
+    }
+
+    /**
+     * Empty if the function copies nothing.
+     *
+     * @param computed the columns of the results, of which it fills those that are not copied
+     */
+    static Optional<PassingColumns> of(
+            Object function, List<Shape> arguments, Shape result, int missing, Column[] computed) {
+        if (!result.isRecord()
+                || arguments.stream().anyMatch(shape -> shape.type().isRecord() && !shape.isRecord())) {
+            return Optional.empty();
+        }
+        List<Class<?>> types = arguments.stream().<Class<?>>map(Shape::type).toList();
+        return CopiedComponents.of(function, types, result.type(), missing)
+                .map(found -> new PassingColumns(found, result, computed));
+    }
+
+    /** Whether a batch may have a null record, which only the function itself can deal with. */
+    static boolean mayHaveNull(Batch batch, Shape values) throws IOException {
+        return values.isRecord() && batch.values().get(values.width() - 1, batch.rows(), batch.count()) != null;
+    }
+
+    /** What the function still needs of an argument. */
+    Shape read(int parameter, Shape argument) {
+        return argument.with(copied.read().get(parameter));
+    }
+
+    RowSetter setter() {
+        return setter;
+    }
+
+    /**
+     * Copies what comes from the listed rows of an argument to the listed rows of the results.
+     *
+     * @param othersNull whether the other results lack this argument
+     */
+    void gather(int parameter, Column[] argument, int[] rows, int[] places, int count, boolean othersNull) {
+        for (int i = 0; i < copied.sources().size(); i++) {
+            Source source = copied.sources().get(i).orElse(null);
+            if (source == null || source.parameter() != parameter || !result.has(i)) {
+                continue;
+            }
+            Column from = argument[source.component()];
+            if (gathered[i] == null || gathered[i].compact != from.compact) {
+                gathered[i] = from.alike(Column.BATCH_ROWS);
+            }
+            Column to = gathered[i];
+            if (othersNull && to.objects != null) {
+                Arrays.fill(to.objects, null);
+            } else if (othersNull) {
+                to.setNull(0);
+                Arrays.fill(to.nulls, true);
+            }
+            to.packed = from.packed;
+            to.copy(from, rows, places, count);
+        }
+    }
+
+    /**
+     * The results. What comes from one argument is not gathered, since it lies in the same rows.
+     *
+     * @param inPlace the number of that parameter, or {@link #NONE}
+     */
+    Batch.Columns results(int inPlace, Batch.Columns argument) {
+        return new Batch.Columns() {
+            @Override
+            public Column get(int index, int[] rows, int count) throws IOException {
+                if (index == copied.sources().size()) {
+                    return null; // no result is null
+                }
+                Source source = copied.sources().get(index).orElse(null);
+                if (source == null) {
+                    return computed[index];
+                }
+                return source.parameter() == inPlace ? argument.get(source.component(), rows, count) : gathered[index];
+            }
+
+            @Override
+            public void load(int[] rows, int count) throws IOException {
+                if (inPlace != NONE) {
+                    argument.load(rows, count);
+                }
+            }
+        };
+    }
+}

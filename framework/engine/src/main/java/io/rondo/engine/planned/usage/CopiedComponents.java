@@ -1,0 +1,102 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.planned.usage.CopyTracer.Outcome;
+import io.rondo.engine.planned.usage.CopyTracer.Part;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+
+/**
+ * The components that a function only copies from its arguments into a new record, as {@code name} in
+ * {@code (order, customer) -> new Sale(order.price() * 2, customer.name())}. Their columns can pass the function by: it
+ * is called with records that lack them, and nothing in it can tell. That holds only for arguments that are not null.
+ *
+ * @param sources by component of the result; empty if the function computes it
+ * @param read by parameter, the components that the function still needs
+ */
+public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read) {
+    /** For {@code missing}, if all arguments are always there. */
+    public static final int NONE = -1;
+
+    /** A component of an argument. */
+    public record Source(int parameter, int component) {}
+
+    /**
+     * Empty if nothing is copied, or if there is any doubt.
+     *
+     * @param missing the parameter that may be null, as in an outer join. What is copied from it is then null.
+     */
+    public static Optional<CopiedComponents> of(
+            Object function, List<Class<?>> parameters, Class<?> result, int missing) {
+        SerializedLambda lambda =
+                PlainRecords.isPlain(result) && parameters.stream().anyMatch(PlainRecords::isPlain)
+                        ? FunctionUse.lambda(function)
+                        : null;
+        if (lambda == null || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
+            return Optional.empty();
+        }
+        CopyTracer tracer = new CopyTracer(parameters, result);
+        try {
+            Class<?> home = ReachableCode.load(function.getClass(), lambda.getCapturingClass());
+            tracer.trace(home, lambda, NONE);
+            if (missing != NONE) {
+                tracer.trace(home, lambda, missing);
+            }
+        } catch (AnalyzerException | ClassNotFoundException | RuntimeException | LinkageError uncertain) {
+            return Optional.empty();
+        }
+        List<Optional<Source>> sources = new ArrayList<>();
+        for (var component : result.getRecordComponents()) {
+            int index = sources.size();
+            // Only a setter gives all NaNs the same bits, as keys need them.
+            boolean isReal = List.of(double.class, float.class, Double.class, Float.class)
+                    .contains(component.getType());
+            sources.add(commonSource(tracer.outcomes, index)
+                    .filter(source -> !isReal
+                            && isBoxOrSame(
+                                    component.getType(),
+                                    parameters
+                                            .get(source.parameter)
+                                            .getRecordComponents()[source.component]
+                                            .getType())));
+            if (sources.get(index).isEmpty()) {
+                tracer.outcomes.forEach(
+                        outcome -> tracer.use(outcome.components().get(index)));
+            }
+        }
+        return Optional.of(new CopiedComponents(sources, tracer.read))
+                .filter(found -> sources.stream().anyMatch(Optional::isPresent));
+    }
+
+    private static boolean isBoxOrSame(Class<?> target, Class<?> source) {
+        return target == source
+                || target == MethodType.methodType(source).wrap().returnType();
+    }
+
+    private static Optional<Source> commonSource(List<Outcome> outcomes, int index) {
+        if (outcomes.isEmpty() || !(outcomes.get(0).components().get(index) instanceof Part first)) {
+            return Optional.empty();
+        }
+        for (Outcome outcome : outcomes) {
+            Object expected = outcome.missing() == first.source.parameter ? CopyTracer.NULL : first;
+            if (!expected.equals(outcome.components().get(index))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(first.source);
+    }
+
+    /** The components of the result that the function computes. */
+    public BitSet computed() {
+        BitSet computed = new BitSet();
+        for (int i = 0; i < sources.size(); i++) {
+            computed.set(i, sources.get(i).isEmpty());
+        }
+        return computed;
+    }
+}
