@@ -39,6 +39,12 @@ public final class Column {
     /** Null unless the numbers stand for objects. Any batch of such a type may come in either form. */
     public Compact compact;
 
+    /**
+     * Null unless the objects come from a dictionary or a table. Then it has the place of each there, by which a cache finds
+     * an object without touching it. It is only a hint: another object may have had the same place.
+     */
+    public long[] codes;
+
     /** Has the objects that {@link #asObjects} has made last. */
     private Column expanded;
 

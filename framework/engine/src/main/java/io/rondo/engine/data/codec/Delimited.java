@@ -4,7 +4,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 
 /** Writes an encoding with its length + 1 before it, or 0 for null, so that other bytes can follow. For one thread. */
-public final class Delimited<T> {
+public final class Delimited<T> implements Codec<T> {
     /** The largest length + 1 that takes one byte. */
     private static final int SHORT = 127;
 
@@ -22,6 +22,12 @@ public final class Delimited<T> {
         this.what = what;
     }
 
+    @Override
+    public String name() {
+        return codec.name();
+    }
+
+    @Override
     public void write(T value, ByteOutput out) {
         if (value == null) {
             out.writeLength(0);
@@ -57,6 +63,7 @@ public final class Delimited<T> {
     }
 
     /** A view that it returns has bytes of its own, so that a record or list with it stays valid. */
+    @Override
     @SuppressWarnings("unchecked")
     public T read(ByteInput in) {
         int length = in.readLength() - 1;

@@ -2,6 +2,9 @@ package io.rondo.engine.data.codec;
 
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -11,8 +14,37 @@ import java.util.function.ToLongFunction;
  */
 record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Function<Long, T> fromLong)
         implements Codec<T> {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
+    static void writeLong(long number, ByteOutput out) {
+        out.ensure(Long.BYTES);
+        LONGS.set(out.bytes, out.position, number ^ Long.MIN_VALUE);
+        out.position += Long.BYTES;
+    }
+
+    static long readLong(ByteInput in) {
+        in.position += Long.BYTES;
+        return (long) LONGS.get(in.bytes, in.position - Long.BYTES) ^ Long.MIN_VALUE;
+    }
+
+    static void writeInt(int number, ByteOutput out) {
+        out.ensure(Integer.BYTES);
+        INTS.set(out.bytes, out.position, number ^ Integer.MIN_VALUE);
+        out.position += Integer.BYTES;
+    }
+
+    static int readInt(ByteInput in) {
+        in.position += Integer.BYTES;
+        return (int) INTS.get(in.bytes, in.position - Integer.BYTES) ^ Integer.MIN_VALUE;
+    }
+
     @Override
     public void write(T value, ByteOutput out) {
+        if (fixedLength == Long.BYTES) {
+            writeLong(toLong.applyAsLong(value), out);
+            return;
+        }
         out.ensure(fixedLength);
         long number = toLong.applyAsLong(value) ^ 1L << 8 * fixedLength - 1;
         for (int shift = 8 * (fixedLength - 1); shift >= 0; shift -= 8) {
@@ -22,6 +54,9 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Fu
 
     @Override
     public T read(ByteInput in) {
+        if (fixedLength == Long.BYTES) {
+            return fromLong.apply(readLong(in));
+        }
         long number = 0;
         for (int i = 0; i < fixedLength; i++) {
             number = number << 8 | in.bytes[in.position++] & 0xFF;

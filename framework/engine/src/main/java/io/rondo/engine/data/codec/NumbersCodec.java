@@ -11,7 +11,7 @@ record NumbersCodec<T>(
     @Override
     public void write(T value, ByteOutput out) {
         for (long number : toNumbers.apply(value)) {
-            ScalarCodecs.LONG.write(number, out);
+            NumberCodec.writeLong(number, out);
         }
     }
 
@@ -19,7 +19,7 @@ record NumbersCodec<T>(
     public T read(ByteInput in) {
         long[] numbers = new long[count];
         for (int i = 0; i < count; i++) {
-            numbers[i] = ScalarCodecs.LONG.read(in);
+            numbers[i] = NumberCodec.readLong(in);
         }
         return fromNumbers.apply(numbers);
     }

@@ -13,54 +13,41 @@ import java.util.function.Function;
 final class RecordValueCodec<T> implements Codec<T> {
     private final String name;
     private final Properties properties;
-    private final List<Part> parts = new ArrayList<>();
-
-    /** @param delimited null if the component is primitive */
-    private record Part(Properties.Property property, Codec<Object> codec, Delimited<Object> delimited) {}
+    private final List<Codec<Object>> codecs = new ArrayList<>();
+    private final RecordParts parts;
 
     /** @param find finds the codec of a component's type */
     RecordValueCodec(DataType type, Properties properties, Function<DataType, Codec<Object>> find) {
         this.properties = properties;
+        List<Codec<Object>> delimited = new ArrayList<>();
         StringBuilder text = new StringBuilder(type.toString()).append('(');
         for (Properties.Property property : properties.all()) {
             Codec<Object> codec = find.apply(DataType.of(property.type(), type.bindings()));
             String what = "component " + property.name() + " of " + type;
-            parts.add(new Part(property, codec, property.primitive() ? null : new Delimited<>(codec, what)));
+            codecs.add(codec);
+            delimited.add(property.primitive() ? codec : new Delimited<>(codec, what));
             text.append(codec.name()).append(',');
         }
         this.name = text.append(')').toString();
+        this.parts = new RecordParts(properties, delimited);
     }
 
     @Override
     public void write(T value, ByteOutput out) {
-        for (int i = 0; i < parts.size(); i++) {
-            Part part = parts.get(i);
-            if (part.delimited == null) {
-                part.codec.write(part.property.of(value), out);
-            } else {
-                part.delimited.write(part.property.of(value), out);
-            }
-        }
+        parts.next().write(value, out);
     }
 
-    @SuppressWarnings("unchecked")
     @Override
+    @SuppressWarnings("unchecked")
     public T read(ByteInput in) {
-        Object[] values = new Object[parts.size()];
-        for (int i = 0; i < values.length; i++) {
-            Part part = parts.get(i);
-            values[i] = part.delimited == null ? part.codec.read(in) : part.delimited.read(in);
-        }
-        return (T) properties.build(values);
+        return (T) parts.next().read(in);
     }
 
-    @SuppressWarnings("unchecked")
     @Override
     public T copy(T value) {
-        Object[] values = new Object[parts.size()];
+        Object[] values = new Object[codecs.size()];
         for (int i = 0; i < values.length; i++) {
-            Part part = parts.get(i);
-            values[i] = Copies.of(part.property.of(value), part.codec);
+            values[i] = Copies.of(properties.all().get(i).of(value), codecs.get(i));
         }
         return (T) properties.build(values);
     }
@@ -68,7 +55,7 @@ final class RecordValueCodec<T> implements Codec<T> {
     /** A record without components has no bytes. */
     @Override
     public int fixedLength() {
-        return parts.isEmpty() ? 0 : -1;
+        return codecs.isEmpty() ? 0 : -1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.loop;
 
+import io.rondo.engine.data.bytecode.Nestmates;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.util.BitSet;

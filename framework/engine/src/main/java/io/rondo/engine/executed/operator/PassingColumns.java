@@ -15,6 +15,9 @@ final class PassingColumns {
     /** In place of a parameter whose columns are used as they lie. */
     static final int NONE = -1;
 
+    /** The rows of a larger table seldom come twice while a cache has them. */
+    private static final int MAX_CODES = 1 << 15;
+
     private final CopiedComponents copied;
     private final Shape result;
     private final Column[] computed;
@@ -84,6 +87,14 @@ final class PassingColumns {
             }
             to.packed = from.packed;
             to.copy(from, rows, places, count);
+            if (to.objects != null && (from.codes != null || from.capacity() <= MAX_CODES)) {
+                to.codes = to.codes == null ? new long[Column.BATCH_ROWS] : to.codes;
+                for (int j = 0; j < count; j++) {
+                    to.codes[places[j]] = from.codes == null ? rows[j] : from.codes[rows[j]];
+                }
+            } else {
+                to.codes = null;
+            }
         }
     }
 

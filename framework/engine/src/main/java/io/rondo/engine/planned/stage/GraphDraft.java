@@ -3,12 +3,15 @@ package io.rondo.engine.planned.stage;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +22,7 @@ final class GraphDraft {
     /** The stages that send each shuffle. */
     private final List<Set<StageDraft>> senders = new ArrayList<>();
 
+    private final Map<List<Object>, Shuffle> shared = new HashMap<>();
     private final boolean compactChunks;
 
     GraphDraft(boolean compactChunks) {
@@ -91,6 +95,13 @@ final class GraphDraft {
     /** Sends records to a shuffle that does not sort them. */
     Shuffle sendInChunks(Step step, PlacedOperator records, int partitions) {
         return send(step, records, Shuffle.inChunks(senders.size(), step.id(), partitions, compactChunks));
+    }
+
+    /** The same for records that no other side filters. Joins that need the same columns of them share one shuffle. */
+    Shuffle sendInChunksOnce(Step step, PlacedOperator records, int partitions, Shape values) {
+        return shared.computeIfAbsent(
+                List.of(records.operator(), partitions, values.components()),
+                first -> sendInChunks(step, records, partitions));
     }
 
     private Shuffle send(Step step, PlacedOperator records, Shuffle shuffle) {

@@ -26,6 +26,9 @@ import java.util.Set;
  * They are joined by hash tables instead, and the keys of a side that was measured filter the other one. If the left side
  * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
  *
+ * <p>A left side from which the right one was computed cannot wait for its size, as the links in each round of PageRank.
+ * It is shuffled once, for all its joins.
+ *
  * <p>Only the side with less input is measured, because measuring the other would cost the shuffle that a broadcast
  * avoids.
  */
@@ -86,9 +89,15 @@ final class JoinCutter {
         if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
             return merge(join.swapped(), right, left);
         }
-        return isUnsorted(join)
-                ? byBuckets(join, graph.sendInChunks(step, right, partitions), left, Optional.empty())
-                : merge(join, shuffled(join, left), right);
+        if (!isUnsorted(join)) {
+            return merge(join, shuffled(join, left), right);
+        }
+        Shuffle table = graph.sendInChunks(step, right, partitions);
+        Shuffle probing = sizes.fewerSorts()
+                ? graph.sendInChunksOnce(
+                        step, left, partitions, layouts.join(step, join).left().values())
+                : graph.sendInChunks(step, left, partitions);
+        return byBuckets(join, table, probing, Optional.empty());
     }
 
     private boolean isUnsorted(Action.Join join) {

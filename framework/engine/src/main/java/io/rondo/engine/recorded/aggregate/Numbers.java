@@ -18,6 +18,8 @@ import java.util.Optional;
  */
 final class Numbers implements Accumulator {
     private static final int BLOCK = 1 << 15;
+    private static final int SORTED_AT_ONCE = 8;
+    private static final int MAX_ROUNDS = 48;
 
     private List<double[]> fullBlocks = List.of();
     /** The last block, which grows to its full size. */
@@ -70,8 +72,10 @@ final class Numbers implements Accumulator {
 
     /** Interpolates between the two nearest numbers, as PostgreSQL does. NaN is the largest number. */
     private double at(double fraction) {
-        fullBlocks.forEach(Arrays::sort);
-        Arrays.sort(tail, 0, inTail);
+        if (!fullBlocks.isEmpty()) {
+            fullBlocks.forEach(Arrays::sort);
+            Arrays.sort(tail, 0, inTail);
+        }
         double rank = fraction * ((long) BLOCK * fullBlocks.size() + inTail - 1);
         double below = withRank((long) Math.floor(rank));
         double above = withRank((long) Math.ceil(rank));
@@ -89,7 +93,7 @@ final class Numbers implements Accumulator {
      */
     private double withRank(long rank) {
         if (fullBlocks.isEmpty()) {
-            return tail[(int) rank];
+            return select((int) rank);
         }
         long low = flipNegative(Double.doubleToLongBits(Double.NEGATIVE_INFINITY));
         long high = Double.doubleToLongBits(Double.NaN);
@@ -109,9 +113,45 @@ final class Numbers implements Accumulator {
         return Double.longBitsToDouble(flipNegative(low));
     }
 
+    /** Quickselect (Hoare, 1961) within the last block. It sorts what is left when the pivots have been poor too often. */
+    private double select(int rank) {
+        int from = 0;
+        int to = inTail;
+        for (int rounds = 0; to - from > SORTED_AT_ONCE && rounds < MAX_ROUNDS; rounds++) {
+            long pivot = sortable(tail[(from + to) >>> 1]);
+            int below = moveToFront(from, to, pivot - 1);
+            if (rank < below) {
+                to = below;
+                continue;
+            }
+            from = below > from ? below : moveToFront(from, to, pivot);
+            if (rank < from) {
+                return tail[rank];
+            }
+        }
+        Arrays.sort(tail, from, to);
+        return tail[rank];
+    }
+
+    /** Moves the numbers of a range that are at most the bound to its start, without a branch, and returns their end. */
+    private int moveToFront(int from, int to, long bound) {
+        int end = from;
+        for (int i = from; i < to; i++) {
+            double number = tail[i];
+            tail[i] = tail[end];
+            tail[end] = number;
+            end += sortable(number) <= bound ? 1 : 0;
+        }
+        return end;
+    }
+
+    private static long sortable(double number) {
+        return flipNegative(Double.doubleToLongBits(number));
+    }
+
     /** Turns the bits of doubles into longs that have their order, and back. */
     private static long flipNegative(long bits) {
-        return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+        return bits ^ (bits >> (Long.SIZE - 1) & Long.MAX_VALUE);
     }
 
     private static int countUpTo(double bound, double[] sorted, int length) {

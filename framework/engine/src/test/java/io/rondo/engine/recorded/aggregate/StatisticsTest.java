@@ -119,6 +119,27 @@ class StatisticsTest {
     }
 
     @Test
+    void aPercentileOfOneBlockIsThatOfTheSortedNumbers() throws Exception {
+        Random random = new Random(1);
+        double[] odd = {Double.NaN, -0.0, 0.0, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY};
+        for (int round = 1; round < 200; round++) {
+            int different = 1 + random.nextInt(300);
+            double[] numbers = random.ints(4L * round + 1, 0, different)
+                    .mapToDouble(n -> n % 20 < odd.length ? odd[n % 20] : n - 100)
+                    .toArray();
+            List<Double> values = Arrays.stream(numbers).boxed().toList();
+            Arrays.sort(numbers);
+            assertEquals(
+                    List.of(numbers[round], numbers[2 * round]),
+                    results(
+                            values,
+                            random,
+                            percentile(Double::doubleValue, 0.25),
+                            percentile(Double::doubleValue, 0.5)));
+        }
+    }
+
+    @Test
     void growingStatesReportTheirMemory() throws Exception {
         List<Long> numbers = new Random(1).longs(1_000).boxed().toList();
         long ofSet = ((Accumulator) partial(of(countDistinct(Long::longValue)), numbers, new Random(1))).memory();

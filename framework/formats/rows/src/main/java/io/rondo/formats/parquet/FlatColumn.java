@@ -80,6 +80,7 @@ final class FlatColumn implements ColumnReader {
     @Override
     public void read(long first, int[] rows, int count, Column target) {
         target.nulls = null;
+        target.codes = null;
         if (target.compact != null) {
             target.compact = null;
             target.packed = null;
@@ -164,6 +165,7 @@ final class FlatColumn implements ColumnReader {
             conversion.convert(raw, values.bytes, rows, from, to, target);
         } else if (target.objects != null) {
             dictionary.share(conversion, raw, rows, from, to, target.objects);
+            target.codes = raw;
         } else {
             unboxShared(rows, from, to, target);
         }

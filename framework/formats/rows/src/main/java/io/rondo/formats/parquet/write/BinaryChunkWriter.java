@@ -43,7 +43,7 @@ final class BinaryChunkWriter extends ChunkWriter {
         boolean mayBeRecent = usesDictionary() && type.kind() == ScalarType.Kind.STRING && column.objects != null;
         for (int i = from; i < to; i++) {
             if (mayBeRecent) {
-                int known = dictionary.findRecent(column.objects, rows, i, to, ids, values);
+                int known = dictionary.findRecent(column, rows, i, to, ids, values);
                 values += known;
                 i += known;
                 if (i == to) {
@@ -57,6 +57,9 @@ final class BinaryChunkWriter extends ChunkWriter {
                     addValue(column.get(rows[i], Character.class));
                 } catch (RuntimeException e) {
                     throw new RefusedRow(i, e);
+                }
+                if (mayBeRecent) {
+                    dictionary.remember(column, rows[i], ids[values - 1]);
                 }
             }
         }
@@ -92,9 +95,6 @@ final class BinaryChunkWriter extends ChunkWriter {
             makeRoom(1);
             append(value, dictionary.entries);
             ids[values] = dictionary.idOfLast();
-            if (value instanceof String key) {
-                dictionary.remember(key, ids[values]);
-            }
         }
         values++;
     }

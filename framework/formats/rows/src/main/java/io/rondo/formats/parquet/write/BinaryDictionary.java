@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet.write;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.TableHash;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
@@ -24,7 +25,7 @@ final class BinaryDictionary {
     /** An entry's hash in the upper half, and its id plus one in the lower; 0 if the slot is free. */
     private long[] slots = new long[FIRST_SLOTS];
 
-    /** Strings and their ids, by their hash codes. Readers give a repeated text as one object, which needs no encoding. */
+    /** Strings and their ids, by their codes or hash codes. Readers give a repeated text as one object, which needs no encoding. */
     private Object[] recent = new Object[2 * FIRST_SLOTS];
 
     private int[] recentIds = new int[recent.length];
@@ -76,26 +77,34 @@ final class BinaryDictionary {
         }
     }
 
-    void remember(String text, int id) {
+    /** Remembers the id of a row's string. */
+    void remember(Column strings, int row, int id) {
         if (recent.length < 2 * slots.length) {
             recent = new Object[2 * slots.length];
             recentIds = new int[recent.length];
         }
-        recent[recentSlot(text)] = text;
-        recentIds[recentSlot(text)] = id;
+        recent[recentSlot(strings, row)] = strings.objects[row];
+        recentIds[recentSlot(strings, row)] = id;
     }
 
     /** Puts the ids of the listed rows into {@code ids} while they are remembered objects. Returns how many are. */
-    int findRecent(Object[] objects, int[] rows, int from, int to, int[] ids, int at) {
+    int findRecent(Column strings, int[] rows, int from, int to, int[] ids, int at) {
         int i = from;
-        for (; i < to && objects[rows[i]] instanceof String text && recent[recentSlot(text)] == text; i++) {
-            ids[at + i - from] = recentIds[recentSlot(text)];
+        for (; i < to && strings.objects[rows[i]] != null; i++) {
+            int slot = recentSlot(strings, rows[i]);
+            if (recent[slot] != strings.objects[rows[i]]) {
+                break;
+            }
+            ids[at + i - from] = recentIds[slot];
         }
         return i - from;
     }
 
-    private int recentSlot(String text) {
-        return text.hashCode() * GOLDEN_RATIO >>> Integer.numberOfLeadingZeros(recent.length - 1);
+    private int recentSlot(Column strings, int row) {
+        return strings.codes != null
+                ? (int) strings.codes[row] & (recent.length - 1)
+                : ((String) strings.objects[row]).hashCode() * GOLDEN_RATIO
+                        >>> Integer.numberOfLeadingZeros(recent.length - 1);
     }
 
     /** It follows from the values alone, whatever form they came in. */

@@ -1,4 +1,4 @@
-package io.rondo.engine.data.loop;
+package io.rondo.engine.data.bytecode;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
@@ -9,15 +9,15 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /** Gets the right to define classes that may use the private constructor and fields of a user's record. */
-final class Nestmates {
+public final class Nestmates {
     private static final String LOOKUP = "()Ljava/lang/invoke/MethodHandles$Lookup;";
 
     private Nestmates() {}
 
     /** Empty if the record is in a module that is not open, or if its class loader does not see the engine. */
-    static Optional<Lookup> of(Class<?> record) {
+    public static Optional<Lookup> of(Class<?> record) {
         try {
-            if (Class.forName(RowGetter.class.getName(), false, record.getClassLoader()) != RowGetter.class) {
+            if (Class.forName(Nestmates.class.getName(), false, record.getClassLoader()) != Nestmates.class) {
                 return Optional.empty();
             }
             Lookup lookup = MethodHandles.privateLookupIn(record, MethodHandles.lookup());

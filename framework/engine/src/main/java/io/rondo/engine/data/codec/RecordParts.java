@@ -1,0 +1,78 @@
+package io.rondo.engine.data.codec;
+
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.util.List;
+
+/**
+ * Encodes a record as its components, one after the other. It takes the first records apart by method handles. For many,
+ * it changes to {@linkplain RecordCode generated code}, which gives the same bytes. For one thread.
+ */
+public class RecordParts {
+    /** Generating a class costs about as much as this many records gain by it. */
+    private static final int BEFORE_GENERATED = 4096;
+
+    /** Each writes what tells where it ends. */
+    protected Codec<Object>[] parts;
+
+    private Properties properties;
+    private RecordParts generated;
+    private int records;
+
+    protected RecordParts() {}
+
+    @SuppressWarnings("unchecked")
+    RecordParts(Properties properties, List<Codec<Object>> parts) {
+        this.properties = properties;
+        this.parts = parts.toArray(Codec[]::new);
+    }
+
+    /** The quickest way for the next record. */
+    final RecordParts next() {
+        if (generated == null && ++records == BEFORE_GENERATED) {
+            generated = RecordCode.instanceFor(properties.owner()).orElse(this);
+            generated.parts = parts;
+        }
+        return generated == null ? this : generated;
+    }
+
+    protected void write(Object record, ByteOutput out) {
+        for (int i = 0; i < parts.length; i++) {
+            parts[i].write(properties.all().get(i).of(record), out);
+        }
+    }
+
+    protected Object read(ByteInput in) {
+        Object[] values = new Object[parts.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = parts[i].read(in);
+        }
+        return properties.build(values);
+    }
+
+    // Generated code calls these in place of the parts of primitives.
+
+    protected static void write(long value, ByteOutput out) {
+        NumberCodec.writeLong(value, out);
+    }
+
+    protected static void write(double value, ByteOutput out) {
+        NumberCodec.writeLong(NumberCodec.sortable(value), out);
+    }
+
+    protected static void write(int value, ByteOutput out) {
+        NumberCodec.writeInt(value, out);
+    }
+
+    protected static long readLong(ByteInput in) {
+        return NumberCodec.readLong(in);
+    }
+
+    protected static double readDouble(ByteInput in) {
+        return NumberCodec.unsortable(NumberCodec.readLong(in));
+    }
+
+    protected static int readInt(ByteInput in) {
+        return NumberCodec.readInt(in);
+    }
+}

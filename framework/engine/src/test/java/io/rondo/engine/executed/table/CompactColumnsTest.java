@@ -1,0 +1,117 @@
+package io.rondo.engine.executed.table;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CompactColumnsTest {
+    private static final int ROWS = 100;
+
+    /** With {@code odd}, a few values have no number, and texts repeat. */
+    private static Object value(Compact form, Random random, boolean odd) {
+        if (random.nextInt(9) == 0) {
+            return null;
+        }
+        boolean unfit = odd && random.nextInt(20) == 0;
+        Instant time =
+                Instant.ofEpochSecond(random.nextLong() >> 25, random.nextInt(1_000_000) * 1000L + (unfit ? 1 : 0));
+        return switch (form) {
+            case TEXT ->
+                odd ? "é" + random.nextInt(3) : "\0ü".repeat(random.nextInt(3)) + "x".repeat(random.nextInt(300));
+            case DECIMAL ->
+                BigDecimal.valueOf(random.nextLong() >> (unfit ? 0 : 12), random.nextInt(5) - (unfit ? 2 : 0));
+            case INSTANT -> time;
+            case DATE_TIME -> LocalDateTime.ofInstant(time, java.time.ZoneOffset.UTC);
+        };
+    }
+
+    /** A batch in either form. */
+    private static Column batch(Compact form, Random random, Object[] values) {
+        boolean odd = random.nextInt(4) == 0;
+        Arrays.setAll(values, row -> value(form, random, odd));
+        Column compact = Column.ofCompact(form, ROWS);
+        if (random.nextBoolean() && form.convert(values, Column.ALL_ROWS, 0, ROWS, Column.ALL_ROWS, compact)) {
+            return compact;
+        }
+        Column objects = Column.ofObjects(ROWS);
+        System.arraycopy(values, 0, objects.objects, 0, ROWS);
+        return objects;
+    }
+
+    private static Shape shapeOf(Compact form) {
+        return Stream.of(String.class, BigDecimal.class, Instant.class, LocalDateTime.class)
+                .filter(type -> Compact.of(type) == form)
+                .map(Shape::of)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<Object> valuesOf(Compact form, ColumnBuffer buffer) {
+        RowGetter getter = shapeOf(form).getter();
+        getter.bind(buffer.columns());
+        return IntStream.range(0, buffer.size()).mapToObj(getter::get).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void batchesOfMixedFormsKeepTheirValuesInBuffersAndChunks(Compact form) {
+        Random random = new Random(1);
+        Schema schema = new Schema(List.of(Shape.NOTHING, shapeOf(form)));
+        ColumnBuffer appended = new ColumnBuffer(1, 0);
+        ColumnBuffer decoded = new ColumnBuffer(1, 0);
+        for (int round = 0; round < 50; round++) {
+            List<Object> expected = new ArrayList<>();
+            ColumnBuffer table = ColumnBuffer.ofSize(1, 4 * ROWS);
+            Chunks chunks = new Chunks(schema, round % 5 != 0);
+            while (expected.size() < table.size()) {
+                Object[] values = new Object[ROWS];
+                Column[] columns = {batch(form, random, values)};
+                appended.append(columns, Column.ALL_ROWS, ROWS);
+                ByteView chunk = chunks.encode(columns, Column.ALL_ROWS, 0, ROWS);
+                chunks.decode(chunk, decoded);
+                chunks.decode(chunk, table, expected.size());
+                expected.addAll(Arrays.asList(values));
+            }
+            assertEquals(expected, valuesOf(form, appended));
+            assertEquals(expected, valuesOf(form, decoded));
+            assertEquals(expected, valuesOf(form, table));
+            appended.clear();
+            decoded.clear();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsThatAreReplacedAgainAndAgainTakeBoundedMemory(Compact form) {
+        Random random = new Random(2);
+        Object[] values = new Object[ROWS];
+        Column first = Column.ofCompact(form, ROWS);
+        form.convert(values, Column.ALL_ROWS, 0, ROWS, Column.ALL_ROWS, first);
+        ColumnBuffer kept = ColumnBuffer.ofSize(1, ROWS);
+        kept.set(new Column[] {first}, Column.ALL_ROWS, Column.ALL_ROWS, ROWS);
+        Object[] expected = new Object[ROWS];
+        for (int round = 0; round < 300; round++) {
+            int count = 1 + random.nextInt(ROWS);
+            kept.set(new Column[] {batch(form, random, values)}, Column.ALL_ROWS, Column.ALL_ROWS, count);
+            System.arraycopy(values, 0, expected, 0, count);
+            assertEquals(Arrays.asList(expected), valuesOf(form, kept));
+            assertTrue(form != Compact.TEXT || kept.columns()[0].packed.position < 200_000);
+        }
+    }
+}
