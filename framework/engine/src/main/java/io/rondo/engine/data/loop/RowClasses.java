@@ -3,7 +3,8 @@ package io.rondo.engine.data.loop;
 import io.rondo.engine.data.bytecode.Nestmates;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
-import java.util.BitSet;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,8 +19,8 @@ final class RowClasses {
     };
 
     private final Optional<Lookup> nest;
-    private final Map<BitSet, Class<?>> getters = new ConcurrentHashMap<>();
-    private final Map<BitSet, Class<?>> setters = new ConcurrentHashMap<>();
+    private final Map<List<?>, Class<?>> getters = new ConcurrentHashMap<>();
+    private final Map<List<?>, Class<?>> setters = new ConcurrentHashMap<>();
 
     private RowClasses(Optional<Lookup> nest) {
         this.nest = nest;
@@ -29,16 +30,17 @@ final class RowClasses {
         return BY_TYPE.get(record).nest.isPresent();
     }
 
-    static RowGetter getter(Shape shape) {
+    /** @param place null for ordinary columns */
+    static RowGetter getter(Shape shape, StateRows.Place place) {
         RowClasses classes = of(shape);
         return (RowGetter) Loops.instanceOf(classes.getters.computeIfAbsent(
-                shape.components(), components -> classes.define(shape, RowCode.getter(shape))));
+                Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.getter(shape, place))));
     }
 
-    static RowSetter setter(Shape shape) {
+    static RowSetter setter(Shape shape, StateRows.Place place) {
         RowClasses classes = of(shape);
         return (RowSetter) Loops.instanceOf(classes.setters.computeIfAbsent(
-                shape.components(), components -> classes.define(shape, RowCode.setter(shape))));
+                Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.setter(shape, place))));
     }
 
     /** The code for a single column of objects is the same for all types. */

@@ -49,12 +49,17 @@ final class RowCode {
     private static final int COMPONENT = 3;
 
     private final Shape shape;
+
+    /** Null for ordinary columns. */
+    private final StateRows.Place place;
+
     private final String name;
     private final String parent;
     private final ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
     private MethodVisitor code;
 
-    private RowCode(Shape shape, Class<?> parent) {
+    private RowCode(Shape shape, StateRows.Place place, Class<?> parent) {
+        this.place = place;
         this.shape = shape;
         this.parent = Type.getInternalName(parent);
         this.name =
@@ -74,16 +79,16 @@ final class RowCode {
                 || Compact.of(shape.type()) != null;
     }
 
-    static byte[] getter(Shape shape) {
-        RowCode getter = new RowCode(shape, RowGetter.class);
+    static byte[] getter(Shape shape, StateRows.Place place) {
+        RowCode getter = new RowCode(shape, place, RowGetter.class);
         getter.writeBind("bind", true);
         getter.writeIsNull();
         getter.writeGet();
         return getter.type.toByteArray();
     }
 
-    static byte[] setter(Shape shape) {
-        RowCode setter = new RowCode(shape, RowSetter.class);
+    static byte[] setter(Shape shape, StateRows.Place place) {
+        RowCode setter = new RowCode(shape, place, RowSetter.class);
         setter.writeBind("bindArrays", false);
         setter.writeSet();
         return setter.type.toByteArray();
@@ -305,7 +310,7 @@ final class RowCode {
             return;
         }
         loadField("array", column, arrayType(column));
-        code.visitVarInsn(ILOAD, ROW);
+        loadIndex(column);
         loadValue(component);
         if (holdsNumbers(column)) {
             toNumber(primitive(column));
@@ -387,8 +392,18 @@ final class RowCode {
 
     private void loadElement(String field, int column, String descriptor, int load) {
         loadField(field, column, descriptor);
-        code.visitVarInsn(ILOAD, ROW);
+        loadIndex(column);
         code.visitInsn(load);
+    }
+
+    private void loadIndex(int column) {
+        code.visitVarInsn(ILOAD, ROW);
+        if (place != null && StateRows.holds(shape, column)) {
+            code.visitLdcInsn(place.stride());
+            code.visitInsn(IMUL);
+            code.visitLdcInsn(place.first() + StateRows.primitivesBefore(shape, column));
+            code.visitInsn(IADD);
+        }
     }
 
     private void callStatic(Class<?> owner, String method, Class<?> result, Class<?> parameter) {

@@ -231,10 +231,10 @@ public final class Shape {
         if (coded != null) {
             return coded.getter();
         }
-        return sides.isEmpty() ? RowClasses.getter(this) : new PairGetter(sides.get(0), sides.get(1));
+        return sides.isEmpty() ? RowClasses.getter(this, null) : new PairGetter(sides.get(0), sides.get(1));
     }
 
     public RowSetter setter() {
-        return coded != null ? coded.setter() : RowClasses.setter(this);
+        return coded != null ? coded.setter() : RowClasses.setter(this, null);
     }
 }

@@ -6,6 +6,7 @@ import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.loop.StateRows;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ public final class FoldTable extends GroupTable {
 
     private final List<Part> parts = new ArrayList<>();
 
+    private final StateRows primitives;
     private final ColumnBuffer range;
 
     private int capacity;
@@ -36,31 +38,30 @@ public final class FoldTable extends GroupTable {
     private long rowsInAll;
     private long bytes;
 
-    private record Part(Shape shape, Column[] states, RowGetter values, FoldLoop loop) {}
+    private record Part(Shape shape, StateRows.State state, RowGetter values, FoldLoop loop) {
+        Column[] states() {
+            return state.columns();
+        }
+    }
 
     /** The values that a part is given, and how a state is made of one; see {@link Columnar.Part}. */
     public record Input(Shape values, Function1<Object, Object> of, Function1<Object, Object> start) {}
 
     public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
         super(keyShape, fold.parts().stream().map(Columnar.Part::state).toList());
+        this.primitives =
+                new StateRows(fold.parts().stream().map(Columnar.Part::state).toList());
         for (Columnar.Part part : fold.parts()) {
-            Shape shape = part.state();
             Input input = inputs.get(parts.size());
             RowGetter in = input.values.getter();
-            FoldLoop loop = FoldLoop.of(
-                    input.of,
-                    input.start,
-                    part.merge(),
+            StateRows.State state = primitives.add(part.state());
+            RowGetter getter = part.state().type() == Long.class ? new LongStates() : state.getter();
+            parts.add(new Part(
+                    part.state(),
+                    state,
                     in,
-                    shape.type() == Long.class ? new LongStates() : shape.getter(),
-                    shape.setter());
-            Column[] states = shape.allocate(0);
-            if (shape.isRecord()) {
-                states[states.length - 1] = Column.ofNumbers(0);
-            }
-            parts.add(new Part(shape, states, in, loop));
+                    FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter())));
         }
-
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
 
@@ -71,18 +72,34 @@ public final class FoldTable extends GroupTable {
 
     @Override
     public Column[] columns() {
-        return Schema.concat(keys.columns(), states());
+        return Schema.concat(keys.columns(), withPrimitives(ownColumns(), 0, size()));
     }
 
     @Override
     public Column[] range(int from, int count) {
-        return Schema.concat(keys.range(from, count), range.copyOf(states(), from, count));
+        return Schema.concat(
+                keys.range(from, count),
+                withPrimitives(range.copyOf(ownColumns(), from, count).clone(), from, count));
     }
 
-    private Column[] states() {
-        Column[] all = {};
+    /** The columns of all states, with null for the primitives. */
+    private Column[] ownColumns() {
+        List<Column> all = new ArrayList<>();
         for (Part part : parts) {
-            all = Schema.concat(all, part.states);
+            for (int i = 0; i < part.shape.width(); i++) {
+                all.add(part.state.owns(i) ? part.states()[i] : null);
+            }
+        }
+        return all.toArray(new Column[0]);
+    }
+
+    /** Fills those in, with a range of groups. */
+    private Column[] withPrimitives(Column[] all, int from, int count) {
+        int index = 0;
+        for (Part part : parts) {
+            for (int i = 0; i < part.shape.width(); i++, index++) {
+                all[index] = part.state.owns(i) ? all[index] : part.state.copyOf(i, from, count);
+            }
         }
         return all;
     }
@@ -94,12 +111,20 @@ public final class FoldTable extends GroupTable {
         if (size() > firstNew) {
             addStates(firstNew);
         }
+        touched += size() > CACHED_GROUPS ? primitives.readAhead(groups, rows) : 0;
     }
 
     @Override
     public void mergeStates(Column[] states, int[] rows, int count, Cursor cursor) throws Exception {
-        for (int part = 0, first = 0; part < parts.size(); first += parts.get(part++).states.length) {
-            merge(part, Arrays.copyOfRange(states, first, first + parts.get(part).states.length), rows, count, cursor);
+        for (int part = 0, first = 0;
+                part < parts.size();
+                first += parts.get(part++).states().length) {
+            merge(
+                    part,
+                    Arrays.copyOfRange(states, first, first + parts.get(part).states().length),
+                    rows,
+                    count,
+                    cursor);
         }
     }
 
@@ -107,15 +132,18 @@ public final class FoldTable extends GroupTable {
     private void addStates(int from) {
         boolean grows = size() > capacity;
         capacity = grows ? Math.max(size(), 2 * capacity) : capacity;
+        primitives.reset(capacity, from, size());
         for (Part part : parts) {
-            for (int i = 0; grows && i < part.states.length; i++) {
-                part.states[i].resize(capacity);
-            }
-            Column last = part.states[part.states.length - 1];
-            if (part.shape.isRecord()) {
-                for (int i = 0; i < part.states.length - 1; i++) {
-                    erase(part.states[i], from, size());
+            for (int i = 0; i < part.shape.width(); i++) {
+                if (part.state.owns(i) && grows) {
+                    part.states()[i].resize(capacity);
                 }
+                if (part.state.owns(i) && part.shape.isRecord()) {
+                    erase(part.states()[i], from, size());
+                }
+            }
+            Column last = part.states()[part.shape.width() - 1];
+            if (part.shape.isRecord()) {
                 Arrays.fill(last.numbers, from, size(), 1);
             } else if (last.numbers != null) {
                 last.setNull(from);
@@ -137,20 +165,20 @@ public final class FoldTable extends GroupTable {
     /** Merges the rows of the last batch into one part's states. */
     public void merge(int index, Column[] values, int[] rows, int count, Cursor cursor) throws Exception {
         Part part = parts.get(index);
-        for (int i = 0; part.shape.isRecord() && i < part.states.length - 1; i++) {
-            Column column = part.states[i];
+        for (int i = 0; part.shape.isRecord() && i < part.states().length - 1; i++) {
+            Column column = part.states()[i];
             if (column.nulls == null
                     && column.numbers != null
                     && !part.shape.columns().get(i).isPrimitive()) {
                 column.nulls = new boolean[capacity]; // the getter would miss an array that is made during the loop
             }
         }
-        int width = part.states.length - (part.shape.isRecord() ? 1 : 0);
+        int width = part.states().length - (part.shape.isRecord() ? 1 : 0);
         for (int i = 0; size() > CACHED_GROUPS && i < width; i++) {
-            touched += part.states[i].readAhead(groups, count);
+            touched += part.state.owns(i) ? part.states()[i].readAhead(groups, count) : 0;
         }
         part.values.bind(values);
-        part.loop.bind(part.states, part.shape.isRecord(), capacity);
+        part.loop.bind(part.states(), part.shape.isRecord(), capacity);
         part.loop.run(rows, groups, count, cursor);
     }
 
@@ -164,7 +192,7 @@ public final class FoldTable extends GroupTable {
             weighAgain();
         }
         if (weighed < size()) {
-            bytes += ofStates.weigh(states(), weighed, size());
+            bytes += ofStates.weigh(ownColumns(), weighed, size());
             weighed = size();
         }
         return keys.bytes() + bytes;
@@ -181,7 +209,7 @@ public final class FoldTable extends GroupTable {
     public void clear() {
         for (Part part : parts) {
             part.loop.clear();
-            for (Column column : part.states) {
+            for (Column column : part.states()) {
                 if (column.objects != null) {
                     erase(column, 0, size());
                 }
