@@ -129,6 +129,7 @@ final class BenchmarkTable {
     private BenchmarkRow small() throws IOException, InterruptedException {
         Path input = inputs.text(1_000_000);
         List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "wordcount", input)));
+        all.add(systems.rondoSource("Rondo, source file", "WordCount", input));
         all.add(systems.spark("wordcount", input));
         all.add(systems.hadoop("local", "wordcount", input));
         all.add(systems.hadoop("yarn", "wordcount", input));

@@ -104,6 +104,12 @@ final class SystemCommands {
         return new Contender(system, false, words, output);
     }
 
+    /** An example program from its source file, which only the first run compiles. */
+    Contender rondoSource(String system, String name, Path input) {
+        Path source = root.resolve("examples/jobs/src/main/java/io/rondo/examples/" + name + ".java");
+        return rondoJar(system, List.of("--quiet", source.toString(), input.toString()));
+    }
+
     /** @param arguments a jar and what follows it, up to the output */
     Contender rondoJar(String system, List<String> arguments) {
         Path output = output(system);
